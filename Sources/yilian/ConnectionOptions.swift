@@ -265,7 +265,7 @@ extension NodeAddress {
         nodes: [first] + others, genesis: genesis,
         freshness: Freshness(maxAgeSeconds: maxAge ?? Freshness.usualSeconds))
       if !others.isEmpty { await ledger.chooseReadyNode() }
-      return ledger
+      return ledger.forOneJob(by: .system)
     } catch {
       await first.close()
       throw error
@@ -286,7 +286,7 @@ extension Freshness {
 extension Genesis {
   /// Reads a genesis document.
   init(file: URL) throws {
-    let document = try Files.read(file)
+    let document = try Files.read(file, atMost: Limits.genesisBytes)
     do { try self.init(document: document) } catch {
       throw Failure.refused("\(file.path): \(error)")
     }

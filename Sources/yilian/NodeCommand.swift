@@ -95,7 +95,7 @@ extension NodeCommand {
           throw Failure.usage("\(option) is \(port): use 1 to 65535")
         }
         let peers = try peer.map(Self.peer)
-        let document = try Files.read(URL(filePath: genesis))
+        let document = try Files.read(URL(filePath: genesis), atMost: Limits.genesisBytes)
         let keyFile = try Files.read(URL(filePath: key))
         let passphrase = try Files.read(URL(filePath: passphraseFile))
         let keys = try NodeCommand.open(

@@ -30,7 +30,7 @@ struct Outbox {
   func transaction(_ id: String, suite: any CryptoSuite) throws -> Transaction? {
     let file = file(id)
     guard FileManager.default.fileExists(atPath: file.path) else { return nil }
-    let bytes = try Files.read(file)
+    let bytes = try Files.read(file, atMost: Limits.transactionBytes)
     do throws(ModelFault) {
       return try Transaction(decoding: bytes, suite: suite)
     } catch {

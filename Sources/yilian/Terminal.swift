@@ -134,10 +134,12 @@ enum Terminal {
   }
 
   /// One JSON document on standard output, keys sorted.
+  static func json(_ value: some Encodable) throws { json(part: try jsonText(value)) }
+
   @_semantics("optimize.sil.specialize.generic.never") @inline(never)
-  static func json(_ value: some Encodable) throws {
+  static func jsonText(_ value: some Encodable) throws -> String {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    write(String(decoding: try encoder.encode(value), as: UTF8.self).plainJSON)
+    return String(decoding: try encoder.encode(value), as: UTF8.self)
   }
 }

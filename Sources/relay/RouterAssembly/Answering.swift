@@ -67,12 +67,10 @@ struct Answering: Sendable {
     }), missing > 0 {
       packets.removeSubrange(missing...)
     }
-    answer.packets = try await workers.runIfActive { [packets, carrier] in
-      try packets.map { packet in
-        try carrier.carry(
-          packet.proof, packet.sent, ciphertext: contents[packet.sent.packet.sequence],
-          to: record, timeMs: timeMs)
-      }
+    answer.packets = try await workers.map(packets) { [carrier] packet in
+      try carrier.carry(
+        packet.proof, packet.sent, ciphertext: contents[packet.sent.packet.sequence], to: record,
+        timeMs: timeMs)
     }
     await giveUp(
       zip(packets, answer.packets).filter { packet, carried in

@@ -21,6 +21,8 @@ actor ForwardingDriver {
   /// Without a rest after work, each block of a busy chain would cost a transaction.
   private static let restMs: UInt64 = 100
   private static let pauseAfterFailureMs: UInt64 = 2_000
+  /// Pages of the log that a lane reads before the next one has its turn.
+  private static let pagesAtOnce: Int = 4
   private static let closedCause: String = "the channel is closed"
 
   /// A lane whose place is confirmed in this run.
@@ -34,6 +36,11 @@ actor ForwardingDriver {
     var origins: [UInt64: String] = [:]
 
     var hasRoom: Bool { queue.room > 0 }
+
+    /// Whether the log has more to read, or to count.
+    func isBehind(_ logSize: UInt64) -> Bool {
+      (hasRoom ? queue.unread : queue.uncounted) < logSize
+    }
   }
 
   private let channel: String
@@ -87,17 +94,22 @@ actor ForwardingDriver {
   func retry() { isRetrying = true }
 
   /// Each record that the other chain lacks, with its oldest failed change, or else its oldest.
+  /// Before them stands the number of changes that are not read yet.
   var waiting: [WaitingWork] {
     let changes = progress.values.flatMap(\.queue.waiting)
       .sorted { $0.change.position < $1.change.position }
     let failedFirst = changes.filter { $0.cause != nil } + changes.filter { $0.cause == nil }
     var listed: Set<AssetID> = []
-    return failedFirst.filter { listed.insert($0.change.assets[0]).inserted }.map { change, cause in
+    let unlisted = progress.values.reduce(0) { $0 + $1.queue.backlog - $1.queue.count }
+    let rest = WaitingWork(terms.closed ? .closed : .underWay, on: channel, count: unlisted)
+    let distinct = failedFirst.filter { listed.insert($0.change.assets[0]).inserted }
+    let records = distinct.map { change, cause in
       let kind: WaitingWork.Kind = terms.closed ? .closed : cause == nil ? .underWay : .failed
       return WaitingWork(
         kind, on: channel, record: "\(change.assets[0])", cause: kind == .failed ? cause : nil,
         sinceMs: change.timeMs)
     }
+    return (unlisted > 0 ? [rest] : []) + records
   }
 
   /// Gives each lane one turn.
@@ -132,7 +144,7 @@ actor ForwardingDriver {
     for lane in lanes {
       do {
         let count = try await advance(lane)
-        let isBehind = progress[lane.name].map { $0.hasRoom && $0.queue.unread < logSize } ?? false
+        let isBehind = progress[lane.name]?.isBehind(logSize) ?? false
         isBusy = isBusy || isBehind || count == lane.roundCount
         hasWorked = hasWorked || count > 0
       } catch {
@@ -151,7 +163,7 @@ actor ForwardingDriver {
     let open = terms.closed ? [] : queues
     let failing = open.reduce(0) { $0 + $1.failing }
     watch.setForwarding(
-      channel, waiting: queues.reduce(0) { $0 + $1.count }, failing: failing,
+      channel, waiting: queues.reduce(0) { $0 + $1.backlog }, failing: failing,
       oldestMs: open.compactMap(\.oldest?.timeMs).min(),
       underWayMs: open.compactMap(\.oldestUnderWay?.timeMs).min(),
       reason: failing > 0 ? lastFailure : nil)
@@ -198,8 +210,14 @@ actor ForwardingDriver {
   private func advance(_ lane: Forwarder.Lane) async throws -> Int {
     var own = if let known = progress[lane.name] { known } else { try await confirm(lane) }
     defer { progress[lane.name] = own }
-    if own.hasRoom, own.queue.unread < logSize {
-      own.queue = try await readingOn(own.queue, of: lane)
+    // A round has the same requests for few changes as for many.
+    let fullCount = own.queue.count + lane.roundCount
+    for _ in 0..<Self.pagesAtOnce where own.isBehind(logSize) {
+      if !own.hasRoom {
+        own.queue = try await countingOn(own.queue, of: lane)
+      } else if own.queue.count < fullCount {
+        own.queue = try await readingOn(own.queue, of: lane)
+      }
     }
     let due = own.queue.takeDue(atMs: clock.steadyMs(), most: lane.roundCount)
     var failed: [LogChange] = []
@@ -237,6 +255,19 @@ actor ForwardingDriver {
     var queue = queue
     if !acknowledged.isEmpty { queue.wake { acknowledged.contains($0.assets[0]) } }
     queue.add(changes.map { ($0.position, $0) }, next: next)
+    return queue
+  }
+
+  /// Counts the changes of a page that the queue has no room for.
+  private func countingOn(_ queue: ForwardingQueue<LogChange>, of lane: Forwarder.Lane) async throws
+    -> ForwardingQueue<LogChange>
+  {
+    let counter = "\(lane.name) backlog"
+    defer { log.forget(counter) }
+    let page = try await log.page(
+      PageRequest(for: counter, from: queue.uncounted, where: lane.concerns))
+    var queue = queue
+    queue.note(further: lane.changes(in: page, most: .max).changes.count, next: page.next)
     return queue
   }
 

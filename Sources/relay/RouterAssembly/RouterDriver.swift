@@ -309,8 +309,9 @@ actor RouterDriver {
       let judge = AnswerJudge(
         view, carrier, from: sender, recipients: recipients, unsettled: unsettled,
         timeMs: clock().wallMs)
+      let received = try await workers.map(judge.receptions(in: answer)) { $0() }
       return .judged(
-        channel: view.id, try await workers.runIfActive { judge.judge(answer) })
+        channel: view.id, try await workers.runIfActive { judge.judge(answer, after: received) })
     }
   }
 

@@ -84,7 +84,7 @@ struct StatusServer: Sendable {
     var report = RouterReport(of: name, chain: chain)
     report.gateways = await gateways()
     let nowMs = RouterClock.now().steadyMs
-    let failing = watch.counts.failing
+    let counts = watch.counts
     report.chainID = ledger.genesis.lineageID.hex
     report.upMs = nowMs - startedMs
     report.channels = watch.overview.map { overview in
@@ -96,7 +96,8 @@ struct StatusServer: Sendable {
       channel.linkedRouters = overview.linked
       channel.routers = overview.routers
       channel.stall = overview.stall?.rawValue
-      channel.failing = failing[overview.channel]
+      channel.waiting = counts.waiting[overview.channel]
+      channel.failing = counts.failing[overview.channel]
       channel.news = news.of(overview, atMs: nowMs)
       return channel
     }

@@ -87,14 +87,28 @@ public struct AnswerJudge: Sendable {
       .filter { 1...Limits.nameBytes ~= $0.utf8.count })
   }
 
-  public func judge(_ answer: WireRouterAnswer) -> Judgement {
-    var judgement = calls(for: answer)
+  /// The call for one packet, or its fault.
+  public typealias Received = Result<CarriedCall, RouterFault>
+
+  /// The costly part of judging: one piece of work for each packet, which needs no other.
+  public func receptions(in answer: WireRouterAnswer) -> [@Sendable () -> Received] {
+    guard let header = try? header(answer.header, "header"), let packets = try? packets(answer)
+    else { return [] }
+    let name = name(header)
+    return packets.map { carried, sent in
+      { Result { () throws(RouterFault) in try receive(carried, sent, name) } }
+    }
+  }
+
+  /// - Parameter received: The results of the answer's receptions, in their order.
+  public func judge(_ answer: WireRouterAnswer, after received: [Received]) -> Judgement {
+    var judgement = calls(for: answer, received)
     let waitingSinceMs = (try? packets(answer))?.first?.1.packet.sentMs
     judgement.completeMs = waitingSinceMs ?? (try? header(answer.header, "header"))?.timeMs
     return judgement
   }
 
-  private func calls(for answer: WireRouterAnswer) -> Judgement {
+  private func calls(for answer: WireRouterAnswer, _ received: [Received]) -> Judgement {
     var calls: [CarriedCall] = []
     do throws(RouterFault) {
       let header = try header(answer.header, "header")
@@ -133,9 +147,9 @@ public struct AnswerJudge: Sendable {
           calls.append(try timeOut(proof, name, passed))
         }
       }
-      for (carried, sent) in packets {
+      for ((carried, sent), call) in zip(packets, received) {
         do throws(RouterFault) {
-          calls.append(try receive(carried, sent, name))
+          calls.append(try call.get())
         } catch {
           guard error.isMissingContent, sent.isAbandoned(atMs: header.timeMs) else {
             return Judgement(calls: calls, fault: error, blame: blame(carried, name, for: error))

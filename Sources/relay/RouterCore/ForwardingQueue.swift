@@ -24,6 +24,9 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   /// The position of the log from which nothing was read yet.
   public private(set) var unread: UInt64
 
+  /// The changes in the log from `unread` up to a position. They found no room, and are counted.
+  private var behind: (count: Int, end: UInt64) = (0, 0)
+
   /// The position of the first change that failed and found no room.
   private var setAside: UInt64?
 
@@ -33,6 +36,10 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   public var resumption: UInt64 { min(entries.first?.position ?? unread, setAside ?? .max) }
   /// Changes that are not acknowledged.
   public var count: Int { entries.count }
+  /// The same with those that were only counted.
+  package var backlog: Int { entries.count + behind.count }
+  /// The position of the log from which nothing was read or counted yet.
+  package var uncounted: UInt64 { max(unread, behind.end) }
   /// Those of them that failed before.
   public private(set) var failing: Int = 0
   /// How many further changes it takes. Those that fail take no room from the others.
@@ -56,6 +63,12 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   public mutating func add(_ changes: [(position: UInt64, change: Change)], next: UInt64) {
     entries += changes.map { Entry(position: $0.position, change: $0.change) }
     unread = next
+    behind.count = next < behind.end ? max(0, behind.count - changes.count) : 0
+  }
+
+  /// Takes the number of changes that the log has from `uncounted` to before `next`.
+  package mutating func note(further count: Int, next: UInt64) {
+    behind = (behind.count + count, next)
   }
 
   /// The changes that have waited longest, new ones first. They are due again a little later.
@@ -70,7 +83,9 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   public mutating func finish(_ position: UInt64) {
     guard let place = place(of: position) else { return }
     if entries.remove(at: place).restMs > 0 { failing -= 1 }
-    if entries.isEmpty, let first = setAside { (unread, setAside) = (first, nil) }
+    guard entries.isEmpty, let first = setAside.take() else { return }
+    unread = first
+    behind = (0, 0)
   }
 
   /// A search by halves: thousands of failing changes may stand before it.

@@ -212,7 +212,7 @@ extension FoundCommand {
 
     func run() async throws {
       do {
-        let document = try Files.read(URL(filePath: genesis))
+        let document = try Files.read(URL(filePath: genesis), atMost: Limits.genesisBytes)
         let chain = try Genesis(document: document)
         let nodes = try parts.flatMap { try ChainPart(file: $0, of: chain.suiteID).nodes }
         try NetworkFolder(dir).adopt(document, named: chain.name, nodes: nodes)

@@ -56,7 +56,8 @@ struct FollowThroughHub: LedgerCommand {
 
   func run(on ledger: RemoteLedger) async throws {
     try check(deadline: options.deadline)
-    let origin = try Genesis(document: Files.read(URL(filePath: chain)))
+    let origin = try Genesis(
+      document: Files.read(URL(filePath: chain), atMost: Limits.genesisBytes))
     let ranges = try await withOther(other, of: origin.lineageID.bytes, beside: connection.dir) {
       try await $0?.registers().registers ?? origin.registers
     }

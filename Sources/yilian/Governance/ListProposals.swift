@@ -27,9 +27,8 @@ struct ListProposals: LedgerCommand {
       proposals: [], provenHeight: answer.header.executed.height,
       headerHash: answer.header.hash.hex)
     // Expired ones stay listed until the next proposal or vote.
-    for entry in open where answer.header.timeMs < entry.deadlineMs {
-      view.proposals.append(try await ledger.readProposal(entry.proposal).1)
-    }
+    let current = open.filter { answer.header.timeMs < $0.deadlineMs }.map(\.proposal)
+    view.proposals = try await ledger.each(of: current) { try await $0.readProposal($1).1 }
     if json { try Terminal.json(view) } else { show(view) }
   }
 

@@ -56,6 +56,7 @@ struct RouterStatus: Codable {
   static func show(_ routers: [RouterStatus], why: Bool) {
     let header: [Words] = [
       "ROUTER", "CHAIN", "STATE", "CHANNEL", "TO", "SENT", "UNSETTLED", "RECEIVED", "LINKED",
+      "BACKLOG",
     ]
     Terminal.print(table: [header] + routers.flatMap(\.rows))
     showGateways(routers)
@@ -109,7 +110,7 @@ extension RouterStatus {
   /// One line per channel; the first one names the router.
   var rows: [[Words]] {
     let own: [Words] = ["\(name)", "\(chain)", up ? "up" : "down"]
-    guard !channels.isEmpty else { return [own + Array(repeating: "-", count: 6)] }
+    guard !channels.isEmpty else { return [own + Array(repeating: "-", count: 7)] }
     return channels.enumerated().map { index, channel in
       (index == 0 ? own : ["", "", ""]) + channel.cells
     }
@@ -126,6 +127,7 @@ extension RouterReport.Channel {
     return [
       "\(channel)", RouterStatus.known(chain), RouterStatus.known(sent),
       RouterStatus.known(unsettled), RouterStatus.known(received), linked ?? "-",
+      RouterStatus.known(waiting),
     ]
   }
 }

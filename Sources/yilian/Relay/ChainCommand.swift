@@ -64,7 +64,8 @@ struct LinkChain: LedgerCommand {
   }
 
   func run(on ledger: RemoteLedger) async throws {
-    let genesis = try Genesis(document: Files.read(URL(filePath: chain)))
+    let genesis = try Genesis(
+      document: Files.read(URL(filePath: chain), atMost: Limits.genesisBytes))
     guard genesis.lineageID != ledger.genesis.lineageID else {
       throw Failure.usage("\(chain) is this chain's own genesis document: name another chain's")
     }
@@ -84,7 +85,8 @@ struct LinkChain: LedgerCommand {
   /// to be one. So the governor must name the predecessor.
   private func checkPredecessor(of genesis: Genesis) throws {
     let named = try succeeds.map {
-      try Genesis(document: Files.read(URL(filePath: $0)), admitsLegacy: true)
+      try Genesis(
+        document: Files.read(URL(filePath: $0), atMost: Limits.genesisBytes), admitsLegacy: true)
     }
     let claimed = genesis.predecessor
     guard named?.chainID != claimed?.chainID || named?.lineageID != claimed?.lineageID else {

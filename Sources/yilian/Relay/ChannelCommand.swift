@@ -110,7 +110,8 @@ struct OpenChannel: AsyncParsableCommand {
           other.registers().registers, of: other.genesis, on: ledger.genesis)
       }
       guard let chain = options.chain else { return [] }
-      let genesis = try Genesis(document: Files.read(URL(filePath: chain)))
+      let genesis = try Genesis(
+        document: Files.read(URL(filePath: chain), atMost: Limits.genesisBytes))
       return try own.following(genesis.registers, of: genesis, on: ledger.genesis)
     }
   }
@@ -210,7 +211,9 @@ struct TermsOptions: ParsableArguments {
       throw Failure.usage("--forward needs a kind, a member, a region and a purpose")
     }
     var change = ChannelChange()
-    change.chain = try chain.map { try Genesis(document: Files.read(URL(filePath: $0))) }
+    change.chain = try chain.map {
+      try Genesis(document: Files.read(URL(filePath: $0), atMost: Limits.genesisBytes))
+    }
     change.place = place
     change.gateway = gateway
     change.trustRoot = try trustRoot.map { try TrustRoot(file: URL(filePath: $0)) }

@@ -94,6 +94,8 @@ struct ChannelView: Encodable {
   var oldest: Waiting?
   /// Packets sent there and not received here, if the other chain was asked.
   var waitingHere: UInt64?
+  /// Changes of records that the other chain has not acknowledged, by a router's word.
+  var backlog: UInt64?
   /// The other chain, if no node of it answered here.
   var unreachable: String?
   /// Present if the other chain has closed the channel.
@@ -167,6 +169,9 @@ struct ChannelView: Encodable {
       reasons.append(
         "packets sent from here and not settled: \(unsettled); the oldest is \(oldest.packet) to "
           + "\(oldest.recipient), which times out at \(oldest.timeout)")
+    }
+    if let backlog, backlog > unsettled {
+      reasons.append("changes of records that wait for \(other), as a router reports: \(backlog)")
     }
     if let waitingHere, waitingHere > 0 {
       reasons.append(

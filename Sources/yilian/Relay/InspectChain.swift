@@ -43,8 +43,10 @@ struct InspectChain: ParsableCommand {
 
   func run() throws {
     let root = try trustRoot.map { try TrustRoot(file: URL(filePath: $0)) }
-    let bytes = try Files.read(URL(filePath: file))
-    let receiptBytes = try receipt.map { try Files.read(URL(filePath: $0)) }
+    let bytes = try Files.read(URL(filePath: file), atMost: Files.dataBytesMax)
+    let receiptBytes = try receipt.map {
+      try Files.read(URL(filePath: $0), atMost: Files.dataBytesMax)
+    }
     let blocks: ForeignBlocks
     do {
       blocks = try ForeignBlocks(bytes, receipt: receiptBytes, root: root)

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Foundation
 internal import LedgerClient
+internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -33,7 +34,9 @@ struct SendDocument: AsyncParsableCommand {
         try await perform(plan, in: session, done: "forwarded \(name)", json: json)
       }
     }
-    let content = try file.map { try Files.read(URL(filePath: $0)) } ?? Array(name.utf8)
+    let content =
+      try file.map { try Files.read(URL(filePath: $0), atMost: Limits.attachmentBytes) }
+      ?? Array(name.utf8)
     try await connection.act { session in
       let plan = try await session.document(content, type, key: name, over: crossing.needed())
       try await perform(plan, in: session, done: "forwarded \(name)", json: json)

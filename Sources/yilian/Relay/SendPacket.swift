@@ -32,10 +32,7 @@ struct SendPacket: SessionCommand {
   func validate() throws { try checkTimeout(seconds: timeoutSeconds) }
 
   func run(in session: Session) async throws {
-    let content = try Files.read(URL(filePath: file))
-    guard content.count <= Self.contentMax else {
-      throw Failure.usage("\(file) has \(content.count) bytes: send at most \(Self.contentMax)")
-    }
+    let content = try Files.read(URL(filePath: file), atMost: Self.contentMax)
     var crossing = Crossing(over: channel, to: to)
     crossing.timeoutSeconds = timeoutSeconds
     crossing.purpose = purpose

@@ -24,8 +24,9 @@ struct ShowChannel: LedgerCommand {
   func run(on ledger: RemoteLedger) async throws {
     let terms = try await ledger.existingTerms(id)
     let remote = terms.remoteChain.octets
+    let backlog = await connection.news(of: ledger).backlog(on: id)
     let view = try await withOther(otherChain, of: remote, beside: connection.dir) { other in
-      try await ChannelView(terms, on: ledger, other: other, nowMs: nowMs())
+      try await ChannelView(terms, on: ledger, other: other, backlog: backlog, nowMs: nowMs())
     }
     if json { try Terminal.json(view) } else { view.show() }
   }
@@ -33,7 +34,8 @@ struct ShowChannel: LedgerCommand {
 
 extension ChannelView {
   init(
-    _ terms: WireChannelRecord, on ledger: RemoteLedger, other: RemoteLedger?, nowMs: UInt64
+    _ terms: WireChannelRecord, on ledger: RemoteLedger, other: RemoteLedger?,
+    backlog: UInt64? = nil, nowMs: UInt64
   ) async throws {
     let client =
       terms.leadsToPlace ? nil : try await Self.client(of: terms, on: ledger, nowMs: nowMs)
@@ -63,6 +65,7 @@ extension ChannelView {
       let packet = "\(terms.id):\(last.sequence)"
       refused = Refused(count: refusals.count, packet: packet, cause: last.cause)
     }
+    self.backlog = backlog
     why = reasons(nowMs: nowMs)
   }
 }

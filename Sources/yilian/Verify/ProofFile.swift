@@ -34,12 +34,13 @@ struct ProofFile {
 
   /// Reads a file of the disk, if it is not too large for a proof.
   static func bytes(at path: String) throws -> [UInt8] {
-    let file = URL(filePath: path)
-    let size = try? file.resolvingSymlinksInPath().resourceValues(forKeys: [.fileSizeKey]).fileSize
-    guard size ?? 0 <= Limits.proofFileBytes else {
-      throw Failure.refused("NOT PROVEN: \(path) is larger than 1 GiB, and no proof is")
+    do {
+      return try Files.read(URL(filePath: path), atMost: Limits.proofFileBytes)
+    } catch .tooLarge {
+      throw Failure.refused(
+        "NOT PROVEN: \(path) is larger than 1 GiB: only an audit export can be, which "
+          + "'yilian audit verify' checks")
     }
-    return try Files.read(file)
   }
 
   init(name: String, _ bytes: [UInt8]) throws {
@@ -81,7 +82,7 @@ struct ProofFile {
   /// The lines with which files are compared; `nil` if there are none.
   /// - Parameter path: Of such lines beside the proof.
   func digests(orAt path: String?) throws -> String? {
-    var lines = try path.map { try Files.read(URL(filePath: $0)) }
+    var lines = try path.map { try Files.read(URL(filePath: $0), atMost: Files.dataBytesMax) }
     for name in ["digests.txt", "blindings.txt"] where lines == nil && kind == .certificate {
       lines = try FileForm.attachment(named: name, in: bytes)
     }

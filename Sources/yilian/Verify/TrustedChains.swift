@@ -17,7 +17,8 @@ struct TrustedChains {
   init(paths: [String], areLegacy: Bool) throws {
     self.paths = paths
     chains = try paths.map { path in
-      let genesis = try Genesis(document: Files.read(URL(filePath: path)), admitsLegacy: true)
+      let genesis = try Genesis(
+        document: Files.read(URL(filePath: path), atMost: Limits.genesisBytes), admitsLegacy: true)
       let verifier = areLegacy ? LightVerifier(legacy: genesis) : LightVerifier(genesis: genesis)
       guard let verifier else {
         throw Failure.usage("\(path) is of a later release: leave out --legacy")
@@ -53,7 +54,7 @@ struct TrustedChains {
       return ForeignView(proof)
     case .audit:
       return try withOwnChain { chain in
-        AuditView(try AuditFindings(verifying: file.bytes, genesis: chain.genesis), chain.genesis)
+        try AuditView(reading: Files.pieces(of: file.bytes), genesis: chain.genesis, listing: .max)
       }
     }
   }

@@ -34,7 +34,9 @@ struct EntryTableOptions: ParsableArguments {
   }
 
   func table(_ file: String) throws -> ByteSource {
-    ByteSource(try Files.read(URL(filePath: file)), choices: try reading.choices())
+    ByteSource(
+      try Files.read(URL(filePath: file), atMost: Files.dataBytesMax),
+      choices: try reading.choices())
   }
 
   func run(_ change: AccountChange, of owner: AccountOwner, in session: Session, done: Words)

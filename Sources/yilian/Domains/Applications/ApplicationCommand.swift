@@ -47,7 +47,8 @@ struct SendApplication: SessionCommand {
   }
 
   func run(in session: Session) async throws {
-    let order = try ApplicationOrder(json: Files.read(URL(filePath: file)))
+    let order = try ApplicationOrder(
+      json: Files.read(URL(filePath: file), atMost: Files.dataBytesMax))
     let home = connection.dir.map { NetworkFolder($0).home(of: "desk-\(session.identity.member)") }
     let desk = try home.flatMap { home in
       FileManager.default.fileExists(atPath: home.path) ? try DeskConfiguration(home: home) : nil
@@ -106,7 +107,8 @@ struct DigestApplication: ParsableCommand {
   var file: String
 
   func run() throws {
-    let order = try ApplicationOrder(json: Files.read(URL(filePath: file)))
+    let order = try ApplicationOrder(
+      json: Files.read(URL(filePath: file), atMost: Files.dataBytesMax))
     Terminal.print("\(order.application.digest.hex)")
   }
 }

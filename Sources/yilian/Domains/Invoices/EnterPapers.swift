@@ -38,11 +38,15 @@ struct EnterPapers: AsyncParsableCommand {
     try await connection.act(as: Claims.recorder) { session in
       var notes: [Words] = []
       let papers = try PaperInvoice.all(
-        in: Files.read(table), today: session.today, choices: reading.choices()
+        in: Files.read(table, atMost: Files.dataBytesMax), today: session.today,
+        choices: reading.choices()
       ) { notes.append(Words(note: $0)) }
       for note in notes { Terminal.error("note: \(note)") }
       let results = try await session.enter(papers, by: staff.person) { paper in
-        try paper.scan.map { try Files.read(table.deletingLastPathComponent().appending(path: $0)) }
+        try paper.scan.map {
+          try Files.read(
+            table.deletingLastPathComponent().appending(path: $0), atMost: Files.dataBytesMax)
+        }
       }
       if json {
         try Terminal.json(Outcome(invoices: results, notes: notes))

@@ -41,7 +41,7 @@ struct TryDialect: ParsableCommand {
 
   func run() throws {
     let parser = try dialects.parser()
-    let bytes = try Files.read(URL(filePath: file))
+    let bytes = try Files.read(URL(filePath: file), atMost: Files.dataBytesMax)
     let trace: InvoiceTrace
     do {
       trace = try parser.trace(bytes)

@@ -51,7 +51,7 @@ struct VoucherForInvoice: ParsableCommand {
     }
     let posting = try accountingPosting()
     let writer = AccountingWriter(entity: try accountingEntity())
-    let bytes = try Files.read(URL(filePath: file))
+    let bytes = try Files.read(URL(filePath: file), atMost: Files.dataBytesMax)
     do {
       let reader = FileReader(invoices: try dialects.parser())
       let written =

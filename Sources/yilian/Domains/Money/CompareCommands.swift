@@ -50,7 +50,8 @@ struct CompareChain: LedgerCommand {
 
   private func differences(in comparison: ChainComparison) async throws -> [Words] {
     guard let chain, let chainNode else { return [] }
-    let genesis = try Genesis(document: Files.read(URL(filePath: chain)))
+    let genesis = try Genesis(
+      document: Files.read(URL(filePath: chain), atMost: Limits.genesisBytes))
     let node = try NodeConnection(url: chainNode)
     do {
       let found = try await comparison.compare(
@@ -89,7 +90,8 @@ struct CompareOrders: SessionCommand {
   }
 
   func run(in session: Session) async throws {
-    try await session.compare(orders: files.map { ($0, try Files.read(URL(filePath: $0))) })
+    try await session.compare(
+      orders: files.map { ($0, try Files.read(URL(filePath: $0), atMost: Files.dataBytesMax)) })
     try await showHolds(in: session, json: json)
   }
 }

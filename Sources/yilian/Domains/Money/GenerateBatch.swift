@@ -37,7 +37,7 @@ struct GenerateBatch: AsyncParsableCommand {
   @Flag(help: .json) var json = false
 
   func run() async throws {
-    let bytes = try Files.read(URL(filePath: file))
+    let bytes = try Files.read(URL(filePath: file), atMost: Files.dataBytesMax)
     guard bytes.count <= SealedContent.bytesMax else {
       throw Failure.usage(
         "\(file) has \(bytes.count) bytes: send at most \(SealedContent.bytesMax)")

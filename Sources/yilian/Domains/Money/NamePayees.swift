@@ -89,7 +89,8 @@ struct NamePayees: AsyncParsableCommand {
 
   func run() async throws {
     let entries = try PayeeEntry.all(
-      in: Files.read(URL(filePath: file)), region: place, choices: table.choices()
+      in: Files.read(URL(filePath: file), atMost: Files.dataBytesMax), region: place,
+      choices: table.choices()
     ) {
       Terminal.error("note: \(Words(note: $0))")
     }

@@ -70,6 +70,6 @@ func payingAccount(_ text: String) throws -> String {
 
 /// The profile in the file that `--profile` names.
 func bankProfile(_ path: String) throws -> BankProfile {
-  let file = try Files.read(URL(filePath: path))
+  let file = try Files.read(URL(filePath: path), atMost: Files.dataBytesMax)
   do { return try BankProfile(file) } catch { throw Failure(error) }
 }

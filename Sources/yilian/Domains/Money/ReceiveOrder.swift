@@ -23,7 +23,7 @@ struct ReceiveOrder: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    let bytes = try Files.read(URL(filePath: file))
+    let bytes = try Files.read(URL(filePath: file), atMost: Files.dataBytesMax)
     let done: Words = "received the reviewed order of \(name.record)"
     try await options.run(connection, as: FundContract.bank, done: done) {
       try await $0.receive(order: bytes, of: name.record, why.value)

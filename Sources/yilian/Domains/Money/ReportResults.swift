@@ -39,7 +39,9 @@ struct ReportResults: AsyncParsableCommand {
 
   func run() async throws {
     let answer: BankAnswer =
-      if let file { .file(try Files.read(URL(filePath: file)), name: file) } else if let packet {
+      if let file {
+        .file(try Files.read(URL(filePath: file), atMost: Files.dataBytesMax), name: file)
+      } else if let packet {
         .packet(packet)
       } else { .one(try one.result(of: [.paid, .failed])) }
     try await connection.act(as: FundContract.bank) { session in

@@ -43,7 +43,9 @@ struct StepClaims: AsyncParsableCommand {
 extension TableOptions {
   /// The names in a file of claims.
   func claimNames(in file: String) throws -> [String] {
-    try Claims.names(in: Files.read(URL(filePath: file)), choices: choices()) {
+    try Claims.names(
+      in: Files.read(URL(filePath: file), atMost: Files.dataBytesMax), choices: choices()
+    ) {
       Terminal.error("note: \(Words(note: $0))")
     }
   }

@@ -33,7 +33,8 @@ struct DistinctOption: ParsableArguments {
     var month = month
     if let distinct {
       month.distinct = try DistinctTable(
-        ByteSource(Files.read(URL(filePath: distinct)), choices: TableChoices()))
+        ByteSource(
+          Files.read(URL(filePath: distinct), atMost: Files.dataBytesMax), choices: TableChoices()))
     }
     return month
   }
@@ -165,7 +166,7 @@ struct NameMonthPayees: AsyncParsableCommand {
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    let table = try file.map { try Files.read(URL(filePath: $0)) }
+    let table = try file.map { try Files.read(URL(filePath: $0), atMost: Files.dataBytesMax) }
     try await month.run {
       try await $0.namePayees(from: table, why.value, replaces: replace, choices: reading.choices())
     }

@@ -3,6 +3,7 @@ internal import BuiltinContracts
 internal import Documents
 internal import Foundation
 internal import LedgerClient
+internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
 internal import Wording
@@ -48,7 +49,9 @@ struct Publish: AsyncParsableCommand {
 
   func run() async throws {
     let sort = try choice(sort, "--sort", of: PublicationFacts.Sort.allCases)
-    let documents = try file.map { try Files.read(URL(filePath: $0)) }
+    let documents = try file.map {
+      try Files.read(URL(filePath: $0), atMost: Limits.attachmentBytes)
+    }
     try checkStyle(sort, documents)
     try await connection.act(as: Publications.recorder) {
       let plan = try await $0.publish(

@@ -17,6 +17,19 @@ struct ForwardingQueueTests {
     }
   }
 
+  @Test("The backlog has the changes that were only counted, each of them once")
+  func backlog() {
+    var queue = queue(5...7)
+    queue.note(further: 30, next: 200)
+    #expect(queue.backlog == 33 && queue.uncounted == 200)
+    queue.finish(5)
+    queue.add([(110, 110), (120, 120)], next: 150)
+    #expect(queue.backlog == 32 && queue.uncounted == 200)
+    // The last counted changes need nothing any more, and the log has grown.
+    queue.add([(210, 210)], next: 300)
+    #expect(queue.backlog == 5 && queue.uncounted == 300)
+  }
+
   @Test("A failing change keeps its cause, and is due at once when it is woken")
   func woken() {
     var queue = queue(1...2)

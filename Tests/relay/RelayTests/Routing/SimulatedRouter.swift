@@ -153,8 +153,9 @@ final class SimulatedRouter {
         recipients[id] = member.sealingKey.octets
       }
     }
-    return AnswerJudge(
+    let judge = AnswerJudge(
       view, carrier, from: record, recipients: recipients, unsettled: unsettled, timeMs: nowMs
-    ).judge(answer)
+    )
+    return judge.judge(answer, after: judge.receptions(in: answer).map { $0() })
   }
 }
