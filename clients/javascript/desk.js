@@ -16,6 +16,7 @@ import { decode } from './src/wire.js';
 export { Refused, Unanswered };
 
 const DONE_ALREADY = ['invoice.already_posted', 'record.already_reader', 'record.duplicate'];
+const TRAILS_AT_ONCE = 256;
 const AS_JSON = { 'Content-Type': 'application/json' };
 
 // Not asked of the desk: in another namespace it could prove any record absent.
@@ -53,9 +54,12 @@ export class Desk {
       const answer = await this.#ask(path(kind) + query, content, headers);
       const ids = answer.receipts.map(({ transaction }) => transaction);
       const rows = [];
+      const keys = answer.records.filter(({ outcome }) => outcome !== 'other').map(({ key }) => key);
+      const trails = await this.#trails(kind, keys);
       for (const { file, outcome, notes, key } of answer.records) {
         const writers = outcome === 'recorded' ? ids : null;
-        const record = outcome === 'other' ? null : await this.#written(kind, key, writers);
+        const record = outcome === 'other' ? null
+          : await this.#written(kind, key, writers, () => true, trails.get(key));
         rows.push({ file, outcome, notes, key: record && record.key, record });
       }
       return rows;
@@ -169,10 +173,29 @@ export class Desk {
     return Object.hasOwn(GENERATED.kinds, kind) ? GENERATED : descriptionOf(await this.#ask('desk'));
   }
 
+  /** The desk's answers about many trails, by key. Those that it leaves out are asked for singly. */
+  async #trails(kind, keys) {
+    const fetched = new Map();
+    for (let start = 0; keys.length > 1 && start < keys.length; start += TRAILS_AT_ONCE) {
+      const seen = this.#logSize;
+      const body = JSON.stringify({ keys: keys.slice(start, start + TRAILS_AT_ONCE) });
+      const { trails } = await this.#ask(path(kind, 'trails'), body, AS_JSON).catch((error) => {
+        // One record that the member may not see has the whole request refused.
+        if (error instanceof Refused) return { trails: [] };
+        throw error;
+      });
+      for (const answer of trails) fetched.set(answer.key, { answer, seen });
+    }
+    return fetched;
+  }
+
   /** Receipts name no record: only an event shows that one of these transactions wrote it. */
-  async #written(kind, key, ids, fits = () => true) {
+  async #written(kind, key, ids, fits, fetched) {
     try {
-      const { record, fact, answer } = await this.#read(kind, key, ['trail'], ['trail', 'value']);
+      const wanted = ['trail', 'value'];
+      const { record, fact, answer } = await (fetched
+        ? this.#checked(kind, key, fetched.answer, wanted, fetched.seen)
+        : this.#read(kind, key, ['trail'], wanted));
       expect(record, `'${key}' is not on the ledger`);
       if (!ids) return record;
       const events = fact.events ?? await this.#logged(kind, fact, answer, ids);
@@ -216,6 +239,10 @@ export class Desk {
       if (error.code !== 'record.not_found') throw error;
       return [error.answer, ['absence']];
     });
+    return this.#checked(kind, key, answer, claimed, seen);
+  }
+
+  async #checked(kind, key, answer, claimed, seen) {
     const proof = unbase64(answer.proof);
     const proven = await this.#fresh(proof, seen);
     const fact = proven.about(namespace(kind), key);

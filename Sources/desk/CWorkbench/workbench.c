@@ -807,3 +807,7 @@ const unsigned char *workbench_file(const char *path, size_t *count) {
     }
     return NULL;
 }
+
+const char *workbench_path(size_t index) {
+    return index < sizeof files / sizeof files[0] ? files[index].path : NULL;
+}

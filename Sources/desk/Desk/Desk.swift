@@ -42,7 +42,8 @@ public final class Desk: Service {
   let reviewing: Mutex<Set<String>> = Mutex([])
   let followers: FollowerStates = FollowerStates()
   let identity: Identity
-  let ledger: RemoteLedger
+  /// Remembers nothing. Routes use `ledger`.
+  let client: RemoteLedger
   let projection: Projection
   let renderer: LayoutRenderer
   let attempts: Attempts
@@ -142,7 +143,7 @@ public final class Desk: Service {
     )
     let (feed, asker) = (bureau?.feed ?? LogFeed(nodes), Asker(nowMs: nowMs) { identity })
     let ledger = nodes.sharingProofs(with: feed.ledger).asked(by: asker)
-    self.ledger = ledger
+    client = ledger
     following = MemberFeed(of: asker, in: feed, namespaces: Self.followed)
     let routers =
       bureau?.routers
@@ -202,6 +203,20 @@ public final class Desk: Service {
       tasks.addTask { await self.every(.seconds(2)) { _ = try? await self.checkedPosition() } }
       tasks.addTask { await self.follow() }
     }
+  }
+
+  /// The post that answers this task's request, and its client.
+  @TaskLocal private static var job: (post: ObjectIdentifier, ledger: RemoteLedger)?
+
+  /// The member's client. Within one request it reads each value once.
+  var ledger: RemoteLedger {
+    guard let job = Self.job, job.post == ObjectIdentifier(self) else { return client }
+    return job.ledger
+  }
+
+  func asOneJob<Value>(_ work: () async throws -> Value) async rethrows -> Value {
+    let job = (ObjectIdentifier(self), client.forOneJob(by: clock))
+    return try await Self.$job.withValue(job, operation: work)
   }
 
   var today: CalendarDate { session.today }

@@ -81,6 +81,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers["content-length"])) if self.command == "POST" else None
         headers = {name: value for name, value in self.headers.items() if name.lower() == "idempotency-key"}
         self.server.last_path = self.path
+        getattr(self.server, "paths", []).append(self.path)
         truth = finance.ask(self.path, body, **headers)
         status, answer = self.server.lies.pop(0) if self.server.lies else truth[:2]
         content = json.dumps(answer).encode()
@@ -153,6 +154,23 @@ class Library:
             [row] = self.call("record", kind, (FIXTURES / file).read_bytes().hex(), parameters)
             self.assertEqual(row["record"]["value"], insurance.done(f"/v1/{kind}/{row['key']}")["value"])
         self.assertIsNone(self.call("show", "publication", "460000:none"))
+
+    def test_the_rows_of_an_import_are_proven_in_one_further_request(self):
+        files = dict(new_invoice() for _ in range(5))
+        archive = zipped({f"{key[9:]}.xml": file for key, file in files.items()})
+        self.deceive()
+        self.proxy.paths = []
+        rows = self.call("record", "invoice", archive.hex(), {})
+        self.assertEqual([row["record"]["key"] for row in rows], list(files))
+        paths = [path.partition("?")[0] for path in self.proxy.paths]
+        self.assertEqual(paths, ["/v1/invoice", "/v1/invoice/trails"])
+
+        # A desk cannot prove one row with the trail of another.
+        answer = finance.done("/v1/invoice", archive)
+        trails = finance.done("/v1/invoice/trails", {"keys": list(files)})["trails"]
+        trails[0]["proof"] = trails[1]["proof"]
+        self.deceive((200, answer), (200, {"trails": trails}))
+        self.assertIsInstance(self.call("record", "invoice", archive.hex(), {}), str)
 
     def test_a_key_is_accepted_with_its_kind_in_front(self):
         key = recorded()

@@ -654,6 +654,14 @@ class Intruders(unittest.TestCase):
         self.assertEqual(insurance.ask("/static/../desk.json").status, 404)
         self.assertEqual(list((insurance.home / "incoming").iterdir()), [])
 
+    def test_only_the_files_of_this_build_are_cached(self):
+        page = insurance.ask("/")
+        script = re.search(r'src="(/static/[0-9a-f]{16}/main.js)"', page.body.decode())[1]
+        self.assertIn("immutable", insurance.ask(script).headers["cache-control"])
+        for path in "/", "/v1/desk", "/static/main.js", f"/static/{'0' * 16}/main.js":
+            answer = insurance.ask(path)
+            self.assertEqual((answer.status, answer.headers["cache-control"]), (200, "no-store"), path)
+
     def test_a_small_archive_cannot_unpack_to_much_work(self):
         for files in ({"a.jsonl": "{}\r" * 5000}, {f"{n}.xml": "x" for n in range(1025)}, {"a": bytes(65 << 20)}):
             self.assertEqual(insurance.refusal("/v1/archive", zipped(files)), (413, "request.too_large"))

@@ -20,8 +20,8 @@ OFFLINE_BYTES_MAX = 300_000
 GENUINE = "记录确在账本中|The record is on the ledger"
 REFUSED = "没有通过核验|It does not verify"
 SHORT_PROOF = """async (path) => {
-  const { call, fromBase64 } = await import('/static/api.js');
-  const { prove } = await import('/static/Proofs/ledger.js');
+  const { call, fromBase64 } = await loadModule('api.js');
+  const { prove } = await loadModule('Proofs/ledger.js');
   const { proof } = await call('GET', path);
   return { short: [...fromBase64(proof)], whole: [...(await prove(proof))[0].proof.bytes] };
 }"""

@@ -64,7 +64,7 @@ def latin_words(text):
 
 def from_sources(route):
     """Serves a script or style as it is on the disk, so that trying a change needs no build."""
-    file = SOURCES / route.request.url.split("/static/", 1)[1]
+    file = SOURCES / re.sub("^[0-9a-f]{16}/", "", route.request.url.split("/static/", 1)[1])
     return route.fulfill(path=file) if file.exists() else route.fallback()
 
 
@@ -112,6 +112,9 @@ class Clerk:
             viewport={"width": width, "height": 900},
             color_scheme="dark" if language == "en" else "light")
         self.page.set_default_timeout(PATIENCE_MS)
+        # A story gets the page's own instance of a module only from the folder of its build.
+        self.page.add_init_script("""window.loadModule = (file) => import(
+          document.querySelector('script[type=module]').src.match(/.*[0-9a-f]{16}./)[0] + file);""")
         if os.environ.get("WORKBENCH_SOURCES"):
             self.page.route("**/static/**", from_sources)
         self.errors = []

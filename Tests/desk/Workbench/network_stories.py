@@ -82,7 +82,7 @@ class NetworkStories(Story):
     def test_a_step_that_must_wait_goes_on_only_with_a_tick_and_a_reason(self):
         clerk = self.clerk("finance", "zh", PHONE).logs_in("/rules")
         clerk.page.evaluate("""async () => {
-          const { askHeeding } = await import('/static/Money/silence.js');
+          const { askHeeding } = await loadModule('Money/silence.js');
           window.sent = [];
           askHeeding('复核通过', '1 笔，400.00 元？', async (values) => {
             sent.push(values);
@@ -104,7 +104,7 @@ class NetworkStories(Story):
     def test_latin_word_on_a_chinese_page_is_found(self):
         clerk = self.clerk("finance", "zh").logs_in("/rules")
         clerk.front.evaluate("""async (main) => {
-          const { h } = await import('/static/dom.js');
+          const { h } = await loadModule('dom.js');
           main.append(h('p', '用途：index，经 beijing-finance:3'), h('p', '原件 PDF，单号 YD-1'),
             h('bdi', 'fact'), h('code', 'record.same_member'), h('kbd', 'Esc'));
         }""")
@@ -131,11 +131,11 @@ class NetworkStories(Story):
                 ]
             clerk.front.evaluate(
                 """async (main, [genesis, proof]) => {
-                  const { fromBase64 } = await import('/static/api.js');
-                  const { proveWhole, trust } = await import('/static/Proofs/ledger.js');
-                  const { provenSections, recordsIn } = await import('/static/Checker/report.js');
-                  const { h } = await import('/static/dom.js');
-                  const { timeline } = await import('/static/timeline.js');
+                  const { fromBase64 } = await loadModule('api.js');
+                  const { proveWhole, trust } = await loadModule('Proofs/ledger.js');
+                  const { provenSections, recordsIn } = await loadModule('Checker/report.js');
+                  const { h } = await loadModule('dom.js');
+                  const { timeline } = await loadModule('timeline.js');
                   await trust(genesis);
                   const facts = await proveWhole(fromBase64(proof));
                   const [record] = recordsIn(facts);
@@ -153,9 +153,9 @@ class NetworkStories(Story):
     def test_packets_fold_into_their_step_and_operators_have_names(self):
         clerk = self.clerk("insurance", "zh").logs_in("/rules")
         clerk.front.evaluate("""async (main) => {
-          const { desk } = await import('/static/api.js');
-          const { kindNamed } = await import('/static/kinds.js');
-          const { timeline } = await import('/static/timeline.js');
+          const { desk } = await loadModule('api.js');
+          const { kindNamed } = await loadModule('kinds.js');
+          const { timeline } = await loadModule('timeline.js');
           const text = (field, value) =>
             [8 * field + 2, value.length, ...new TextEncoder().encode(value)];
           const packet = (number, ...more) =>

@@ -18,7 +18,7 @@ TODAY, DUE = (
 )
 OFFERED = """async ([name, key]) => {
   const [{ kindNamed }, { read }, { offeredSteps }] = await Promise.all(
-    ['kinds', 'Proofs/ledger', 'steps'].map((file) => import(`/static/${file}.js`)));
+    ['kinds', 'Proofs/ledger', 'steps'].map((file) => loadModule(`${file}.js`)));
   const record = kindNamed(name) && await read(kindNamed(name), key).catch(() => null);
   return record ? offeredSteps(record).map(({ name, fields }) => ({ name, fields })) : [];
 }"""

@@ -204,10 +204,10 @@ class Stories(Story):
         page.goto("/")
         cases = list(vectors.cases())
         found = page.evaluate("""async (cases) => {
-          const { fromBase64 } = await import('/static/api.js');
-          const { suites } = await import('/static/Proofs/suites.js');
-          const { Verifier } = await import('/static/verifier/index.js');
-          const { hex } = await import('/static/verifier/src/bytes.js');
+          const { fromBase64 } = await loadModule('api.js');
+          const { suites } = await loadModule('Proofs/suites.js');
+          const { Verifier } = await loadModule('verifier/index.js');
+          const { hex } = await loadModule('verifier/src/bytes.js');
           return Promise.all(cases.map(([genesis, bundle]) =>
             Verifier.trust(fromBase64(genesis), suites)
               .then((verifier) => verifier.verify(fromBase64(bundle)))
@@ -230,7 +230,7 @@ class Stories(Story):
                     "--genesis", network.HOME / "genesis.json")
         forged = "CZ-EI-33,1.0.0,46060225,7766385917,801ccf,20250915,992.90"
         clerk.front.evaluate("""async (main, text) =>
-          main.replaceChildren(await (await import('/static/Domains/qr.js')).qrCode(text))
+          main.replaceChildren(await (await loadModule('Domains/qr.js')).qrCode(text))
         """, forged)
         clerk.drops(clerk.page.locator(".qr").screenshot())
         clerk.sees("Pay nothing on it")
@@ -333,9 +333,9 @@ class Stories(Story):
 
     def test_declared_names_all_have_chinese_words(self):
         missing = self.clerk("insurance", "zh").logs_in().page.evaluate(r"""async () => {
-          const { desk } = await import('/static/api.js');
-          const { factsOf, labelOf } = await import('/static/kinds.js');
-          const { fieldOf, fieldsOf } = await import('/static/Proofs/schemas.js');
+          const { desk } = await loadModule('api.js');
+          const { factsOf, labelOf } = await loadModule('kinds.js');
+          const { fieldOf, fieldsOf } = await loadModule('Proofs/schemas.js');
           const deep = (field) => [field, ...fieldsOf(field.type).flatMap(deep)];
           return desk.kinds.flatMap((kind) => [
             kind, ...kind.steps, ...factsOf(kind), fieldOf(kind.value, 'status'),
@@ -629,7 +629,7 @@ class Stories(Story):
         clerk.logs_in(f"/invoice/{INVOICE}").sees("292.90")
         clerk.page.clock.fast_forward("02:10")
         clerk.sees("屏幕已遮盖")
-        clerk.page.evaluate("import('/static/parts.js').then(({ dialog }) => dialog('late'))")
+        clerk.page.evaluate("loadModule('parts.js').then(({ dialog }) => dialog('late'))")
         expect(clerk.page.locator("dialog[open]")).to_have_count(1)
         token = clerk.page.evaluate("sessionStorage.token")
         clerk.page.clock.fast_forward("24:00:00")

@@ -76,6 +76,9 @@ public final class Desk {
   /** A record or null, the fact that proves it, and the desk's answer. */
   private record Found(ProvenRecord record, Fact fact, JsonObject answer) {}
 
+  /** The desk's answer about a trail, and the log's size from before the request. */
+  private record Fetched(JsonObject answer, long seen) {}
+
   private interface Fit {
     boolean test(Event event) throws NotProven;
   }
@@ -84,6 +87,7 @@ public final class Desk {
     T run() throws NotProven, Refused, Unanswered;
   }
 
+  private static final int TRAILS_AT_ONCE = 256;
   private static final Set<String> DONE_ALREADY =
       Set.of("invoice.already_posted", "record.already_reader", "record.duplicate");
 
@@ -137,7 +141,11 @@ public final class Desk {
       var ids = new HashSet<String>();
       answer.getAsJsonArray("receipts").forEach(receipt -> ids.add(text(receipt, "transaction")));
       var rows = new ArrayList<Row>();
-      for (JsonElement row : answer.getAsJsonArray("records")) rows.add(row(kind, row, ids));
+      List<JsonElement> records = answer.getAsJsonArray("records").asList();
+      List<String> keys = records.stream().filter(row -> !text(row, "outcome").equals("other"))
+          .map(row -> text(row, "key")).toList();
+      Map<String, Fetched> trails = trails(kind, keys);
+      for (JsonElement row : records) rows.add(row(kind, row, ids, trails));
       return rows;
     });
   }
@@ -210,7 +218,8 @@ public final class Desk {
           !already || DONE_ALREADY.contains(receipt.refusal().code()), "the step was refused");
       Fit fits = event -> event.callIndex() == receipt.callIndex()
           && (!isSent || (kind + "." + name).equals(sentType(event)));
-      return new Step(receipt, already, written(kind, whole, already ? null : Set.of(id), fits));
+      Set<String> ids = already ? null : Set.of(id);
+      return new Step(receipt, already, written(kind, whole, ids, fits, null));
     });
   }
 
@@ -271,13 +280,33 @@ public final class Desk {
     return Description.GENERATED.has(kind) ? Description.GENERATED : new Description(describe());
   }
 
-  private Row row(String kind, JsonElement row, Set<String> ids) throws NotProven, Unanswered {
+  /** The desk's answers about many trails. Those that it leaves out are asked for singly. */
+  private Map<String, Fetched> trails(String kind, List<String> keys) throws NotProven, Unanswered {
+    var fetched = new HashMap<String, Fetched>();
+    for (int start = 0; keys.size() > 1 && start < keys.size(); start += TRAILS_AT_ONCE) {
+      long seen = logSize.get();
+      List<String> some = keys.subList(start, Math.min(keys.size(), start + TRAILS_AT_ONCE));
+      try {
+        JsonObject answer = connection.ask(connection.post(Map.of("keys", some), kind, "trails"));
+        for (JsonElement trail : answer.getAsJsonArray("trails")) {
+          fetched.put(text(trail, "key"), new Fetched(trail.getAsJsonObject(), seen));
+        }
+      } catch (Refused refusal) {
+        // One record that the member may not see has the whole request refused.
+      }
+    }
+    return fetched;
+  }
+
+  private Row row(String kind, JsonElement row, Set<String> ids, Map<String, Fetched> trails)
+      throws NotProven, Unanswered {
     String outcome = text(row, "outcome");
     var notes = new ArrayList<String>();
     row.getAsJsonObject().getAsJsonArray("notes").forEach(note -> notes.add(note.getAsString()));
     if (outcome.equals("other")) return new Row(text(row, "file"), outcome, notes, null, null);
     Set<String> writers = outcome.equals("recorded") ? ids : null;
-    ProvenRecord record = written(kind, text(row, "key"), writers, event -> true);
+    String key = text(row, "key");
+    ProvenRecord record = written(kind, key, writers, event -> true, trails.get(key));
     return new Row(text(row, "file"), outcome, notes, record.key, record);
   }
 
@@ -302,11 +331,13 @@ public final class Desk {
   }
 
   /** Receipts name no record: only an event shows that one of these transactions wrote it. */
-  private ProvenRecord written(String kind, String key, Set<String> ids, Fit fits)
+  private ProvenRecord written(String kind, String key, Set<String> ids, Fit fits, Fetched fetched)
       throws NotProven, Unanswered {
     try {
       var request = connection.request(Map.of(), kind, key, "trail");
-      Found found = read(kind, key, request, Set.of(Fact.Trail.class, Fact.Value.class));
+      Set<Class<?>> wanted = Set.of(Fact.Trail.class, Fact.Value.class);
+      Found found = fetched == null ? read(kind, key, request, wanted)
+          : checked(kind, key, fetched.answer, wanted, fetched.seen);
       ProvenRecord record = found.record;
       OTHER_ANSWER.unless(record != null, "'" + key + "' is not on the ledger");
       if (ids == null) return record;
@@ -369,6 +400,11 @@ public final class Desk {
       answer = refusal.answer;
       wanted = Set.of(Fact.Absence.class);
     }
+    return checked(kind, key, answer, wanted, seen);
+  }
+
+  private Found checked(String kind, String key, JsonObject answer, Set<Class<?>> wanted, long seen)
+      throws NotProven, Refused, Unanswered {
     byte[] proof = unbase64(text(answer, "proof"));
     Proven proven = fresh(proof, seen);
     Fact fact = proven.about(namespace(kind), key);

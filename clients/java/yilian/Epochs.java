@@ -20,12 +20,14 @@ final class Epochs {
   private static final int EXECUTION_LAG_MAX = 8;
 
   private final Suite suite;
+  private final Votes signed;
   private final byte[] chainId;
   private final List<Epoch> epochs = new ArrayList<>();
   private final List<Header> lastHeaders = new ArrayList<>();
   private int signaturesLeft;
 
-  Epochs(Suite suite, byte[] chainId, Epoch first, int signaturesMax) {
+  Epochs(Suite suite, byte[] chainId, Epoch first, int signaturesMax, Votes signed) {
+    this.signed = signed;
     this.suite = suite;
     this.chainId = chainId;
     epochs.add(first);
@@ -140,7 +142,7 @@ final class Epochs {
       int signer = votes.signers()[index];
       fault.unless(signer < epoch.validators().size(), name + " has the unknown signer " + signer);
       byte[] key = epoch.validators().get(signer).key();
-      boolean isSigned = suite.isSigned(key, statement, votes.signatures().get(index));
+      boolean isSigned = signed.isSigned(key, statement, votes.signatures().get(index));
       fault.unless(isSigned, name + " has a wrong signature of signer " + signer);
     }
   }

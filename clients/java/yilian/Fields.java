@@ -125,6 +125,12 @@ public final class Fields {
     public AccountSetStanding standing(AccountsStanding value) { fields.put("standing", value); return this; }
   }
 
+  public static final class AccountTrails extends Body {
+    public AccountTrails() { super(Map.of()); }
+    public AccountTrails(Map<String, ?> copied) { super(copied); }
+    public AccountTrails keys(List<String> value) { fields.put("keys", value); return this; }
+  }
+
   public static final class AccountsIdentityCheck extends Body {
     public AccountsIdentityCheck() { super(Map.of()); }
     public AccountsIdentityCheck(Map<String, ?> copied) { super(copied); }
@@ -250,6 +256,12 @@ public final class Fields {
     public ArchiveRevoke(Map<String, ?> copied) { super(copied); }
     public ArchiveRevoke reason(String value) { fields.put("reason", value); return this; }
     public ArchiveRevoke version(long value) { fields.put("version", value); return this; }
+  }
+
+  public static final class ArchiveTrails extends Body {
+    public ArchiveTrails() { super(Map.of()); }
+    public ArchiveTrails(Map<String, ?> copied) { super(copied); }
+    public ArchiveTrails keys(List<String> value) { fields.put("keys", value); return this; }
   }
 
   public static final class ArchiveTransfer extends Body {
@@ -760,6 +772,12 @@ public final class Fields {
     public ClaimReview version(long value) { fields.put("version", value); return this; }
   }
 
+  public static final class ClaimTrails extends Body {
+    public ClaimTrails() { super(Map.of()); }
+    public ClaimTrails(Map<String, ?> copied) { super(copied); }
+    public ClaimTrails keys(List<String> value) { fields.put("keys", value); return this; }
+  }
+
   public static final class ClaimWithdraw extends Body {
     public ClaimWithdraw() { super(Map.of()); }
     public ClaimWithdraw(Map<String, ?> copied) { super(copied); }
@@ -1096,6 +1114,12 @@ public final class Fields {
     public FundStop reason(String value) { fields.put("reason", value); return this; }
   }
 
+  public static final class FundTrails extends Body {
+    public FundTrails() { super(Map.of()); }
+    public FundTrails(Map<String, ?> copied) { super(copied); }
+    public FundTrails keys(List<String> value) { fields.put("keys", value); return this; }
+  }
+
   public static final class FundsAddEntry extends Body {
     public FundsAddEntry() { super(Map.of()); }
     public FundsAddEntry(Map<String, ?> copied) { super(copied); }
@@ -1209,6 +1233,12 @@ public final class Fields {
     public InvoiceReportPayment(Map<String, ?> copied) { super(copied); }
     public InvoiceReportPayment payment(InvoicesPayment value) { fields.put("payment", value); return this; }
     public InvoiceReportPayment postingId(String value) { fields.put("postingId", value); return this; }
+  }
+
+  public static final class InvoiceTrails extends Body {
+    public InvoiceTrails() { super(Map.of()); }
+    public InvoiceTrails(Map<String, ?> copied) { super(copied); }
+    public InvoiceTrails keys(List<String> value) { fields.put("keys", value); return this; }
   }
 
   public static final class InvoiceUnlock extends Body {
@@ -1469,6 +1499,12 @@ public final class Fields {
     public PublicationSetItems() { super(Map.of()); }
     public PublicationSetItems(Map<String, ?> copied) { super(copied); }
     public PublicationSetItems items(List<PublicationsItem> value) { fields.put("items", value); return this; }
+  }
+
+  public static final class PublicationTrails extends Body {
+    public PublicationTrails() { super(Map.of()); }
+    public PublicationTrails(Map<String, ?> copied) { super(copied); }
+    public PublicationTrails keys(List<String> value) { fields.put("keys", value); return this; }
   }
 
   public static final class PublicationValue extends Body {
@@ -1768,6 +1804,12 @@ public final class Fields {
     public SettlementRevoke version(long value) { fields.put("version", value); return this; }
   }
 
+  public static final class SettlementTrails extends Body {
+    public SettlementTrails() { super(Map.of()); }
+    public SettlementTrails(Map<String, ?> copied) { super(copied); }
+    public SettlementTrails keys(List<String> value) { fields.put("keys", value); return this; }
+  }
+
   public static final class SettlementUpload extends Body {
     public SettlementUpload() { super(Map.of()); }
     public SettlementUpload(Map<String, ?> copied) { super(copied); }
@@ -1849,6 +1891,12 @@ public final class Fields {
     public StatementRemoveReader() { super(Map.of()); }
     public StatementRemoveReader(Map<String, ?> copied) { super(copied); }
     public StatementRemoveReader member(String value) { fields.put("member", value); return this; }
+  }
+
+  public static final class StatementTrails extends Body {
+    public StatementTrails() { super(Map.of()); }
+    public StatementTrails(Map<String, ?> copied) { super(copied); }
+    public StatementTrails keys(List<String> value) { fields.put("keys", value); return this; }
   }
 
   public static final class StatementUphold extends Body {

@@ -430,6 +430,15 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/account/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  public JsonObject accountTrails(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "account/trails", "", fields, Map.of(), null);
+  }
+
+  /**
    * POST /v1/aid. Lists the persons whose own share of a year is over their identity's line.
    */
   public JsonObject aidCheck(Map<String, ?> fields)
@@ -758,6 +767,15 @@ public final class Routes {
   public JsonObject archiveTrail(String key, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "archive/{key}/trail", key, null, parameters, null);
+  }
+
+  /**
+   * POST /v1/archive/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  public JsonObject archiveTrails(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "archive/trails", "", fields, Map.of(), null);
   }
 
   /**
@@ -1833,6 +1851,15 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/claim/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  public JsonObject claimTrails(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/trails", "", fields, Map.of(), null);
+  }
+
+  /**
    * POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven receipt.
    */
   public JsonObject claimWithdraw(String key, Map<String, ?> fields)
@@ -2594,6 +2621,15 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/fund/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  public JsonObject fundTrails(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "fund/trails", "", fields, Map.of(), null);
+  }
+
+  /**
    * GET /v1/imports/{key}. One of the operator's own lists, with its rows. Not proven.
    */
   public JsonObject importList(String key)
@@ -2991,6 +3027,15 @@ public final class Routes {
   public JsonObject invoiceTrail(String key, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "invoice/{key}/trail", key, null, parameters, null);
+  }
+
+  /**
+   * POST /v1/invoice/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  public JsonObject invoiceTrails(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "invoice/trails", "", fields, Map.of(), null);
   }
 
   /**
@@ -3906,6 +3951,15 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/publication/trails. The histories of up to 1,024 records, each proven. Ask for
+   * missing ones singly.
+   */
+  public JsonObject publicationTrails(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "publication/trails", "", fields, Map.of(), null);
+  }
+
+  /**
    * POST /v1/publication/{key}/value. Calculates the value of a plan's points through a month,
    * and proposes it.
    */
@@ -4477,6 +4531,15 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/settlement/trails. The histories of up to 1,024 records, each proven. Ask for
+   * missing ones singly.
+   */
+  public JsonObject settlementTrails(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "settlement/trails", "", fields, Map.of(), null);
+  }
+
+  /**
    * POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded the
    * invoice; with `revoke` frees it.
    */
@@ -4828,6 +4891,15 @@ public final class Routes {
   public JsonObject statementTrail(String key, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "statement/{key}/trail", key, null, parameters, null);
+  }
+
+  /**
+   * POST /v1/statement/trails. The histories of up to 1,024 records, each proven. Ask for
+   * missing ones singly.
+   */
+  public JsonObject statementTrails(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "statement/trails", "", fields, Map.of(), null);
   }
 
   /**

@@ -29,6 +29,7 @@ public final class Verifier {
   private final Limits limits;
   final Suite suite;
   private final Epoch first;
+  private final Votes votes;
   private final byte[] chainId;
   private final boolean mayBeLegacy;
   private volatile List<Epochs.Link> links = List.of();
@@ -69,6 +70,7 @@ public final class Verifier {
       throw new NotProven(BAD_GENESIS, error.reason());
     }
     chainId = suite.hash(Domain.GENESIS, genesis);
+    votes = new Votes(suite);
   }
 
   /** Returns the hash of the genesis file. */
@@ -159,7 +161,7 @@ public final class Verifier {
     TOO_LARGE.unless(bytes.length <= limits.bytes(), "the bundle has " + bytes.length + " bytes");
     Bundle bundle = Reader.decode(bytes, this::readBundle);
     MALFORMED.unless(!bundle.items.isEmpty(), "the bundle proves nothing");
-    var epochs = new Epochs(suite, chainId, first, limits.signatures());
+    var epochs = new Epochs(suite, chainId, first, limits.signatures(), votes);
     List<Epochs.Link> followed = epochs.followAll(bundle.links, links);
     if (followed.size() >= links.size()) links = followed;
     Header header = epochs.prove(List.of(Reader.decode(bundle.signed, epochs::readSigned)));

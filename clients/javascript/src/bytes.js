@@ -2,7 +2,12 @@ export const EMPTY = new Uint8Array(0);
 export const ZERO = new Uint8Array(32);
 
 export const utf8 = (text) => new TextEncoder().encode(text);
-export const hex = (bytes) => Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');
+const PAIRS = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+export function hex(bytes) {
+  let text = '';
+  for (const byte of bytes) text += PAIRS[byte];
+  return text;
+}
 export const unhex = (text) => Uint8Array.from(text.match(/../g), (pair) => parseInt(pair, 16));
 export function unbase64(text) {
   const letters = atob(text);

@@ -8,6 +8,8 @@ import { decode } from './wire.js';
 
 const EXECUTION_LAG_MAX = 8n;
 const FINALIZE = 3;
+// Votes whose signatures were right. The proofs of one state share their certificate.
+const VOTES_KEPT = 4096;
 
 const endsEpoch = (header) => !equal(header.nextValidatorSet, header.validatorSet);
 
@@ -142,10 +144,14 @@ export class Epochs {
     const statement = join(
       utf8('SIMPLEX1'), this.#chain.id, bigEndian(epoch, 8), [FINALIZE], bigEndian(view, 8),
       bigEndian(parentView, 8), block);
+    const { suite, signed } = this.#chain;
     for (const { signer, signature } of votes) {
       check(signer < keys.length, fault, `${name} has the unknown signer ${signer}`);
-      const isSigned = await this.#chain.suite.isSigned(keys[signer], statement, signature);
+      const vote = [keys[signer], statement, signature].map(hex).join();
+      const isSigned = signed.has(vote) || await suite.isSigned(keys[signer], statement, signature);
       check(isSigned, fault, `${name} has a wrong signature of signer ${signer}`);
+      if (signed.size >= VOTES_KEPT) signed.clear();
+      signed.add(vote);
     }
   }
 }

@@ -23,7 +23,7 @@ export class Verifier {
   #links = [];
 
   constructor(chain, { bytes = 32 << 20, items = ITEMS_MAX, signatures = 10_000 } = {}) {
-    this.#chain = chain;
+    this.#chain = { ...chain, signed: new Set() };
     this.#limits = { bytes, items: Math.min(items, ITEMS_MAX), signatures };
   }
 

@@ -4,7 +4,7 @@ import json
 import time
 from base64 import b64decode
 from collections.abc import Collection
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from ssl import SSLContext
 from urllib.parse import quote, urlencode
@@ -27,6 +27,7 @@ from .wire import decode
 # Not asked of the desk: in another namespace it could prove any record absent.
 NAMESPACES = {"publication": "public.publication"}
 DONE_ALREADY = {"invoice.already_posted", "record.already_reader", "record.duplicate"}
+TRAILS_AT_ONCE = 256
 expect = Fault.OTHER_ANSWER.unless
 
 
@@ -86,7 +87,9 @@ class Desk:
         with _well_formed():
             answer = self._ask(_path(kind) + query, file, headers)
             ids = {receipt["transaction"] for receipt in answer["receipts"]}
-            return [self._row(kind, row, ids) for row in answer["records"]]
+            keys = [row["key"] for row in answer["records"] if row["outcome"] != "other"]
+            trails = self._trails(kind, keys)
+            return [self._row(kind, row, ids, trails) for row in answer["records"]]
 
     def show(self, kind: str, key: str) -> Record | None:
         """Returns the record, or `None` if it is proven to be absent."""
@@ -192,16 +195,31 @@ class Desk:
             return Description.generated()
         return self._description or Description.of_desk(self._ask("desk"))
 
-    def _row(self, kind, row, ids):
+    def _trails(self, kind: str, keys: list[str]) -> dict[str, tuple[dict, int]]:
+        """The desk's answers about many trails. Those that it leaves out are asked for singly."""
+        fetched: dict[str, tuple[dict, int]] = {}
+        for start in range(0, len(keys) if len(keys) > 1 else 0, TRAILS_AT_ONCE):
+            seen = self._log_size
+            body = json.dumps({"keys": keys[start:start + TRAILS_AT_ONCE]}).encode()
+            # One record that the member may not see has the whole request refused.
+            with suppress(Refused):
+                answer = self._ask(_path(kind, "trails"), body, {"Content-Type": "application/json"})
+                fetched |= {trail["key"]: (trail, seen) for trail in answer["trails"]}
+        return fetched
+
+    def _row(self, kind, row, ids, trails):
         outcome, record = row["outcome"], None
         if outcome != "other":
-            record = self._written(kind, row["key"], ids if outcome == "recorded" else None)
+            writers = ids if outcome == "recorded" else None
+            record = self._written(kind, row["key"], writers, fetched=trails.get(row["key"]))
         return Row(row["file"], outcome, row["notes"], record and record.key, record)
 
-    def _written(self, kind, key, ids, fits=lambda event: True):
+    def _written(self, kind, key, ids, fits=lambda event: True, fetched=None):
         """Receipts name no record: only an event shows that one of these transactions wrote it."""
         try:
-            record, fact, answer = self._read(kind, key, _path(kind, key, "trail"), Trail | Value)
+            record, fact, answer = (
+                self._checked(kind, key, Trail | Value, *fetched) if fetched
+                else self._read(kind, key, _path(kind, key, "trail"), Trail | Value))
             expect(record, f"'{key}' is not on the ledger")
             if ids is None:
                 return record
@@ -246,13 +264,16 @@ class Desk:
                 if refusal.code != "record.not_found":
                     raise
                 answer, wanted = refusal.answer, Absence
-            proof = b64decode(answer["proof"])
-            proven = self._fresh(proof, seen)
-            fact = proven.about(NAMESPACES.get(kind, kind), key)
-            expect(isinstance(fact, wanted), f"the proof says something else of '{key}'")
-            if wanted is Absence:
-                return None, fact, answer
-            return self._decoded(kind, answer, fact, proven.header, proof), fact, answer
+            return self._checked(kind, key, wanted, answer, seen)
+
+    def _checked(self, kind, key, wanted, answer, seen):
+        proof = b64decode(answer["proof"])
+        proven = self._fresh(proof, seen)
+        fact = proven.about(NAMESPACES.get(kind, kind), key)
+        expect(isinstance(fact, wanted), f"the proof says something else of '{key}'")
+        if wanted is Absence:
+            return None, fact, answer
+        return self._decoded(kind, answer, fact, proven.header, proof), fact, answer
 
     def _fresh(self, proof, seen):
         """`seen` is the log's size from before the request, as answers may overtake each other."""

@@ -65,7 +65,8 @@ class Link(NamedTuple):
 class Epochs:
     """The epochs that the links of one bundle lead to."""
 
-    def __init__(self, suite, chain_id, first, signatures_max):
+    def __init__(self, suite, chain_id, first, signatures_max, is_signed):
+        self._is_signed = is_signed
         self._suite = suite
         self._chain_id = chain_id
         self._epochs = [first]
@@ -163,5 +164,5 @@ class Epochs:
         statement = b"SIMPLEX1" + self._chain_id + subject + block
         for signer, signature in votes:
             fault.unless(signer < len(epoch.keys), f"{name} has the unknown signer {signer}")
-            is_signed = self._suite.is_signed(epoch.keys[signer], statement, signature)
+            is_signed = self._is_signed(bytes(epoch.keys[signer]), bytes(statement), bytes(signature))
             fault.unless(is_signed, f"{name} has a wrong signature of signer {signer}")

@@ -3,6 +3,7 @@
 import base64
 import json
 from dataclasses import dataclass
+from functools import lru_cache
 
 from . import originals
 from .description import Description
@@ -19,6 +20,8 @@ from .wire import decode
 GENESIS_BYTES_MAX = 4 << 20
 ITEMS_MAX = 65_536
 LINKS_MAX = 10_000
+# Verdicts on votes. The proofs of one state share their certificate.
+VOTES_KEPT = 4_096
 LATER_FIELDS = ("predecessor", "registers", "rules_version", "rulesVersion")
 
 
@@ -32,7 +35,7 @@ class Limits:
 
 
 class Verifier:
-    """Verifies the bundles of one chain. It checks each link between epochs only once."""
+    """Verifies the bundles of one chain. It checks each link and each header only once."""
 
     chain_id: bytes
 
@@ -55,6 +58,7 @@ class Verifier:
         except (KeyError, RecursionError, TypeError, ValueError) as error:
             raise NotProven(Fault.BAD_GENESIS, "the file is not a genesis document") from error
         self.chain_id = self._suite.hash(Domain.GENESIS, genesis)
+        self._is_signed = lru_cache(VOTES_KEPT)(self._suite.is_signed)
 
     def verify(self, bundle: bytes, *, legacy: bool = False) -> Proven:
         """Returns what a bundle or a certificate (PDF) proves. Raises `NotProven` if any part fails.
@@ -120,7 +124,7 @@ class Verifier:
     def _prove(self, bundle, legacy):
         limits = self._limits
         Fault.TOO_LARGE.unless(len(bundle) <= limits.bytes, f"the bundle has {len(bundle)} bytes")
-        epochs = Epochs(self._suite, self.chain_id, self._first, limits.signatures)
+        epochs = Epochs(self._suite, self.chain_id, self._first, limits.signatures, self._is_signed)
 
         def read(r):
             Fault.MALFORMED.unless(r.integer(1) == 1, "this is not a bundle of format 1")

@@ -82,11 +82,13 @@ extension Desk {
     }
     try await write(heartbeat())
     while !Task.isShuttingDownGracefully {
+      try Task.checkCancellation()
       _ = try sender(of: call.request)
       var page: (events: LogEvents, next: UInt64) = ([], position)
       await following.log.wait(for: position, atMost: .seconds(1))
       // Asked only when there is more, so that it does not wait. The feed's events have no details.
-      if try await watch.keepUp() > position {
+      let size = try await watch.keepUp()
+      if size > position {
         page = try await ledger.events(from: position, in: notices.namespaces, most: 1_024)
         _ = try await watch.mark(covering: page.next)
       }
@@ -106,7 +108,8 @@ extension Desk {
         try await write(frames.isEmpty ? heartbeat() : frames)
         written = .now
       }
-      try await Task.sleep(for: .milliseconds(200))
+      // At the end of the log, a rest lets the blocks of a busy chain share a page.
+      if position >= size { try await Task.sleep(for: .milliseconds(200)) }
     }
   }
 }

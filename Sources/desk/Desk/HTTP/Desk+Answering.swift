@@ -48,7 +48,7 @@ extension Desk {
         return WebResponse(problem: problem ?? .failed)
       }
     }
-    response.headers.merge(Workbench.headers) { $1 }
+    response.headers.merge(Workbench.headers) { own, _ in own }
     return response
   }
 
@@ -124,6 +124,15 @@ extension Desk {
         "content-type", "", remedy: "send the file itself as the body, not a form")
     }
     let post = try route.isOfBureau ? self : post(of: user, for: request)
+    return try await post.asOneJob {
+      try await handle(request, by: route, of: user, at: post, key: key, body: body)
+    }
+  }
+
+  private func handle(
+    _ request: WebRequest, by route: Route, of user: DeskOperator, at post: Desk, key: String,
+    body: [UInt8]
+  ) async throws -> WebResponse {
     let key = try await post.wholeKey(key, in: route)
     if !key.isEmpty { try Problem.check(name: key, of: "key") }
     let call = try await post.gate(

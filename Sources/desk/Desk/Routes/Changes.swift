@@ -61,24 +61,19 @@ enum Changes {
     }
     let showsPurposes = try await desk.showsPurposes(to: call.user)
     var events: [JSON] = []
-    for hit in hits {
-      do throws(LedgerClientFault) {
-        let (event, bundle) = try await desk.ledger.event(at: hit.position)
-        // The projection only suggests: it may be altered.
-        guard let kind = Kind.of(event.asset), call.user.has(kind.roles),
-          let row = row(event, at: hit.position), filters.allSatisfy(row.passes)
-        else { continue }
-        var json = event.json + ["kind": .text(kind.name), "key": .text(event.asset.key)]
-        json["position"] = .number(hit.position)
-        // The proof of an access has its purpose.
-        if showsPurposes || !event.isAccess {
-          json["proof"] = desk.proof(bundle, for: call)
-          if event.isAccess { json["reason"] = JSON(event.details[...], as: reason) }
-        }
-        events.append(json)
-      } catch {
-        guard error.isNotPermitted else { throw error }
+    for (position, event, bundle) in try await desk.ledger.events(at: hits.map(\.position)) {
+      // The projection only suggests: it may be altered.
+      guard let kind = Kind.of(event.asset), call.user.has(kind.roles),
+        let row = row(event, at: position), filters.allSatisfy(row.passes)
+      else { continue }
+      var json = event.json + ["kind": .text(kind.name), "key": .text(event.asset.key)]
+      json["position"] = .number(position)
+      // The proof of an access has its purpose.
+      if showsPurposes || !event.isAccess {
+        json["proof"] = desk.proof(bundle, for: call)
+        if event.isAccess { json["reason"] = JSON(event.details[...], as: reason) }
       }
+      events.append(json)
     }
     return WebResponse([
       "events": .list(events),

@@ -128,18 +128,13 @@ extension Desk {
       position = page.events.contains { place($0.event) == .after } ? size : page.next
     }
     var events: [JSON] = []
-    for position in positions.prefix(Self.shownMax) {
-      do throws(LedgerClientFault) {
-        let (event, bundle) = try await ledger.event(at: position)
-        // The feed only suggests: it has no proofs.
-        guard let kind = Kind.of(event.asset), call.user.has(kind.roles), place(event) == .within,
-          showsPurposes || !event.isAccess
-        else { continue }
-        let name: JSON = ["kind": .text(kind.name), "key": .text(event.asset.key)]
-        events.append(event.json + name + ["proof": proof(bundle, for: call)])
-      } catch {
-        guard error.isNotPermitted else { throw error }
-      }
+    for (_, event, bundle) in try await ledger.events(at: Array(positions.prefix(Self.shownMax))) {
+      // The feed only suggests: it has no proofs.
+      guard let kind = Kind.of(event.asset), call.user.has(kind.roles), place(event) == .within,
+        showsPurposes || !event.isAccess
+      else { continue }
+      let name: JSON = ["kind": .text(kind.name), "key": .text(event.asset.key)]
+      events.append(event.json + name + ["proof": proof(bundle, for: call)])
     }
     return [
       "events": .list(events), "more": .flag(position < size || positions.count > Self.shownMax),

@@ -21,6 +21,13 @@ extension Kind {
     let news = Desk.originSchema["properties"] ?? [:]
     let proven =
       record + ["height": .whole, "proof": .file, "news": .shape(news + ["hub": .string])]
+    let event = JSON.shape((AssetEvent.schema["properties"] ?? [:]) + ["details": .file])
+    let trail = proven + ["events": .array(event), "earlier": .whole, "withheld": .boolean]
+    let trails = Route(
+      method: "POST", path: "/v1/\(name)/trails", name: "\(name)Trails",
+      summary: "The histories of up to 1,024 records, each proven. Ask for missing ones singly.",
+      body: .fields(["keys": .array(.string)]), answer: .shape(["trails": .array(.shape(trail))])
+    ) { try await $0.trails(self, $1) }
     let many: JSON = [
       "records": .array(.shape(record)), "proofs": .array(.file), "complete": .boolean,
     ]
@@ -52,13 +59,10 @@ extension Kind {
         method: "GET", path: "/v1/\(name)/{key}/trail", name: "\(name)Trail",
         summary: "The record with its history, proven. `earlier` counts events that are left out.",
         parameters: Offers.parameter,
-        answer: .shape(
-          proven + [
-            "events": .array(.shape((AssetEvent.schema["properties"] ?? [:]) + ["details": .file])),
-            "earlier": .whole, "withheld": .boolean,
-          ])
+        answer: .shape(trail)
       ) { try await $0.trail(self, $1) },
     ]
+      + (importer == nil ? [] : [trails])
       + lists.map { list in
         Route(
           method: "GET", path: "/v1/lists/\(list.namespace)/{key}",
@@ -87,33 +91,60 @@ extension Desk {
 
   fileprivate func trail(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let answer = try await ledger.trail(of: kind.asset(call.key), most: Self.eventsMax)
-    let hasAccess = answer.fact?.events.contains(where: \.isAccess) ?? false
-    let withholds = hasAccess ? try await !showsPurposes(to: call.user) : false
     let offers = try await Offers(for: call, at: self)
-    let news = try await news(of: answer.fact?.current, kind)
-    return response(answer, kind, call) { trail in
-      var json =
-        offers.record(trail.current, kind, events: trail.events) + news + [
-          "events": .list(trail.events.map(\.json)),
-          "earlier": .number(trail.events.first?.sequence ?? 0),
-        ]
-      guard withholds else { return json }
-      // The proof of a trail has each purpose. Without it the events are the desk's word.
-      json["withheld"] = true
-      json["proof"] = proof(answer.bundle.withoutTrails, for: call)
-      json["events"] = .list(
-        trail.events.map { $0.json + ["details": .base64($0.isAccess ? [] : $0.details)] })
+    let history = try await history(in: answer, kind, call, offers)
+    return response(answer, kind, call) { _ in history }
+  }
+
+  /// Those of some records that exist, and whose whole histories fit one answer of a node.
+  fileprivate func trails(_ kind: Kind, _ call: Call) async throws -> WebResponse {
+    guard case .list(let given)? = call.fields["keys"], case let keys = given.compactMap(\.text),
+      keys.count == given.count, 1...RemoteLedger.assetsAtOnce ~= keys.count
+    else { throw Problem.invalid("keys", "", remedy: "give a list of 1 to 1,024 keys") }
+    for key in keys { try Problem.check(name: key, of: "keys") }
+    let offers = try await Offers(for: call, at: self)
+    var trails: [JSON] = []
+    for (key, answer) in zip(keys, try await ledger.newestEvents(of: keys.map(kind.asset)))
+    where answer.fact?.isComplete == true {
+      let history = try await history(in: answer, kind, call, offers)
+      trails.append(proven(answer, kind, key, call) + history)
+    }
+    return WebResponse(["trails": .list(trails)])
+  }
+
+  private func history(
+    in answer: ProvenAnswer<ProvenTrail>, _ kind: Kind, _ call: Call, _ offers: Offers?
+  ) async throws -> JSON {
+    guard let trail = answer.fact else { return [:] }
+    var json =
+      try await offers.record(trail.current, kind, events: trail.events)
+      + news(of: trail.current, kind)
+    json["events"] = .list(trail.events.map(\.json))
+    json["earlier"] = .number(trail.events.first?.sequence ?? 0)
+    guard trail.events.contains(where: \.isAccess), try await !showsPurposes(to: call.user) else {
       return json
     }
+    // The proof of a trail has each purpose. Without it the events are the desk's word.
+    json["withheld"] = true
+    json["proof"] = proof(answer.bundle.withoutTrails, for: call)
+    json["events"] = .list(
+      trail.events.map { $0.json + ["details": .base64($0.isAccess ? [] : $0.details)] })
+    return json
+  }
+
+  private func proven<Fact>(_ answer: ProvenAnswer<Fact>, _ kind: Kind, _ key: String, _ call: Call)
+    -> JSON
+  {
+    [
+      "kind": .text(kind.name), "key": .text(key),
+      "height": .number(answer.header.executed.height), "proof": proof(answer.bundle, for: call),
+    ]
   }
 
   private func response<Fact>(
     _ answer: ProvenAnswer<Fact>, _ kind: Kind, _ call: Call, _ json: (Fact) -> JSON
   ) -> WebResponse {
-    let proven: JSON = [
-      "kind": .text(kind.name), "key": .text(call.key),
-      "height": .number(answer.header.executed.height), "proof": proof(answer.bundle, for: call),
-    ]
+    let proven = proven(answer, kind, call.key, call)
     if let fact = answer.fact { return WebResponse(proven + json(fact)) }
     return WebResponse(problem: .absent(call.key), proven)
   }

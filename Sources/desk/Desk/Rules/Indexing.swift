@@ -100,17 +100,19 @@ extension Desk {
   fileprivate func index(_ texts: [WantedText]) async throws {
     let use = try await ledger.openUnlessPublic(
       texts.filter { !$0.version.isEmpty }.map(\.asset), for: "index", at: "desk", by: identity)
-    for (kind, asset, version) in texts {
-      var files: [[UInt8]] = []
-      if let use, !version.isEmpty {
-        files = try await ledger.files(of: asset, under: use, by: identity, timeMs: nowMs())
-      }
-      let text = try await parsing(files) { [self, files] in
-        files.flatMap(words).joined(separator: "\n")
-      }
-      try await projection.writing {
-        try $0.index(text: text, table: kind, key: asset.key, version: version)
-      }
+    for text in texts where use == nil || text.version.isEmpty { try await index(text, in: []) }
+    guard let use else { return }
+    let opened = Dictionary(texts.map { ($0.asset, $0) }) { $1 }
+    let assets = texts.filter { !$0.version.isEmpty }.map(\.asset)
+    try await session.files(of: assets, under: use) { asset, files in
+      if let text = opened[asset] { try await index(text, in: files) }
+    }
+  }
+
+  private func index(_ wanted: WantedText, in files: [[UInt8]]) async throws {
+    let text = try await parsing(files) { [self] in files.flatMap(words).joined(separator: "\n") }
+    try await projection.writing {
+      try $0.index(text: text, table: wanted.kind, key: wanted.asset.key, version: wanted.version)
     }
   }
 

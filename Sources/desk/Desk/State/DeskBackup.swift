@@ -129,7 +129,7 @@ package struct DeskBackup {
       }
     }
     for (path, url) in contents.files {
-      try file.write(.deskFile, Array(path.utf8) + [0] + Files.read(url))
+      try file.write(.deskFile, Array(path.utf8) + [0] + Files.read(url, atMost: .max))
     }
     try file.finish()
   }

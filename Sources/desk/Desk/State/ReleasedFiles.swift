@@ -47,7 +47,7 @@ struct ReleasedFiles {
   }
 
   private func text(of file: URL) throws -> String {
-    String(decoding: try Files.read(file), as: UTF8.self)
+    String(decoding: try Files.read(file, atMost: .max), as: UTF8.self)
   }
 
   /// - Parameter expires: The row keeps the file's age. Others are older than any change.

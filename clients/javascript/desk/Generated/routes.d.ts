@@ -123,6 +123,11 @@ export class Routes {
    */
   accountTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AccountsState; 'version'?: number; 'withheld'?: boolean }>;
   /**
+   * POST /v1/account/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  accountTrails(fields: RouteFields['accountTrails']): Promise<{ 'trails'?: Array<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AccountsState; 'version'?: number; 'withheld'?: boolean }> }>;
+  /**
    * POST /v1/aid. Lists the persons whose own share of a year is over their identity's line.
    */
   aidCheck(fields: RouteFields['aidCheck']): Promise<{ 'date'?: number; 'list'?: 'ISSUED' | 'RELEASED' | 'SHARED'; 'notCompared'?: number; 'over'?: number; 'persons'?: Array<{ 'account'?: string; 'identity'?: string; 'lineFen'?: number; 'number'?: string; 'overFen'?: number; 'ownFen'?: number; 'place'?: string; 'reason'?: string; 'settlements'?: number; 'verdict'?: 'OVER' | 'NOT_COMPARED' | 'WITHIN' }>; 'within'?: number }>;
@@ -221,6 +226,11 @@ export class Routes {
    * that are left out.
    */
   archiveTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ArchivesState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/archive/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  archiveTrails(fields: RouteFields['archiveTrails']): Promise<{ 'trails'?: Array<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ArchivesState; 'withheld'?: boolean }> }>;
   /**
    * POST /v1/archive/{key}/transfer. Hands an archive over under a confirmed statement, unless
    * its newest check failed.
@@ -553,6 +563,11 @@ export class Routes {
    */
   claimTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ClaimsState; 'withheld'?: boolean }>;
   /**
+   * POST /v1/claim/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  claimTrails(fields: RouteFields['claimTrails']): Promise<{ 'trails'?: Array<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ClaimsState; 'withheld'?: boolean }> }>;
+  /**
    * POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven receipt.
    */
   claimWithdraw(key: string, fields: RouteFields['claimWithdraw'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
@@ -777,6 +792,11 @@ export class Routes {
    */
   fundTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsState; 'withheld'?: boolean }>;
   /**
+   * POST /v1/fund/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  fundTrails(fields: RouteFields['fundTrails']): Promise<{ 'trails'?: Array<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsState; 'withheld'?: boolean }> }>;
+  /**
    * GET /v1/imports/{key}. One of the operator's own lists, with its rows. Not proven.
    */
   importList(key: string): Promise<{ 'key'?: string; 'rows'?: Array<Record<string, any>>; 'summary'?: Record<string, any>; 'timeMs'?: number }>;
@@ -893,6 +913,11 @@ export class Routes {
    * that are left out.
    */
   invoiceTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: InvoicesState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/invoice/trails. The histories of up to 1,024 records, each proven. Ask for missing
+   * ones singly.
+   */
+  invoiceTrails(fields: RouteFields['invoiceTrails']): Promise<{ 'trails'?: Array<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: InvoicesState; 'withheld'?: boolean }> }>;
   /**
    * POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven receipt.
    */
@@ -1193,6 +1218,11 @@ export class Routes {
    */
   publicationTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: PublicationsState; 'withheld'?: boolean }>;
   /**
+   * POST /v1/publication/trails. The histories of up to 1,024 records, each proven. Ask for
+   * missing ones singly.
+   */
+  publicationTrails(fields: RouteFields['publicationTrails']): Promise<{ 'trails'?: Array<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: PublicationsState; 'withheld'?: boolean }> }>;
+  /**
    * POST /v1/publication/{key}/value. Calculates the value of a plan's points through a month,
    * and proposes it.
    */
@@ -1360,6 +1390,11 @@ export class Routes {
    */
   settlementTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState; 'withheld'?: boolean }>;
   /**
+   * POST /v1/settlement/trails. The histories of up to 1,024 records, each proven. Ask for
+   * missing ones singly.
+   */
+  settlementTrails(fields: RouteFields['settlementTrails']): Promise<{ 'trails'?: Array<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState; 'withheld'?: boolean }> }>;
+  /**
    * POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded the
    * invoice; with `revoke` frees it.
    */
@@ -1466,6 +1501,11 @@ export class Routes {
    */
   statementTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: StatementsState; 'withheld'?: boolean }>;
   /**
+   * POST /v1/statement/trails. The histories of up to 1,024 records, each proven. Ask for
+   * missing ones singly.
+   */
+  statementTrails(fields: RouteFields['statementTrails']): Promise<{ 'trails'?: Array<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: StatementsState; 'withheld'?: boolean }> }>;
+  /**
    * POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven
    * receipt.
    */
@@ -1530,6 +1570,7 @@ export interface RouteFields {
   accountOpen: { 'authorisation'?: string; 'purpose'?: string };
   accountPayee: { 'account'?: string; 'bank'?: string; 'city'?: string; 'holder'?: string; 'person'?: string; 'replace'?: boolean; 'unit'?: string; 'use'?: string };
   accountSetStanding: { 'standing'?: AccountsStanding };
+  accountTrails: { 'keys'?: Array<string> };
   aidCheck: { 'measure'?: 'eligible' | 'selfPaid' | 'paid'; 'persons'?: Array<string>; 'thresholds'?: string; 'year'?: number };
   aidList: { 'dueDate'?: number; 'measure'?: 'eligible' | 'selfPaid' | 'paid'; 'recipient'?: string; 'thresholds'?: string; 'year'?: number };
   appoint: { 'manager'?: boolean; 'name'?: string; 'newPassword'?: boolean; 'posts'?: Array<string> };
@@ -1542,6 +1583,7 @@ export interface RouteFields {
   archivePreview: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
   archiveRemoveReader: { 'member'?: string };
   archiveRevoke: { 'reason'?: string; 'version'?: number };
+  archiveTrails: { 'keys'?: Array<string> };
   archiveTransfer: { 'owner'?: string; 'reason'?: string; 'statement'?: string; 'version'?: number };
   assignStaff: { 'operator'?: string; 'staff'?: string };
   authorisationAccept: { 'person'?: string; 'records'?: Array<string>; 'unit'?: string };
@@ -1581,6 +1623,7 @@ export interface RouteFields {
   claimRemoveReader: { 'member'?: string };
   claimReturn: { 'reason'?: string; 'version'?: number };
   claimReview: { 'reason'?: string; 'version'?: number };
+  claimTrails: { 'keys'?: Array<string> };
   claimWithdraw: { 'reason'?: string; 'version'?: number };
   claimWriteOff: { 'amountFen'?: number; 'reason'?: string };
   confirmAppointment: { 'drop'?: boolean; 'id'?: string };
@@ -1614,6 +1657,7 @@ export interface RouteFields {
   fundRevoke: { 'reason'?: string; 'version'?: number };
   fundSetTerms: { 'account'?: string };
   fundStop: { 'payments'?: Array<string>; 'reason'?: string };
+  fundTrails: { 'keys'?: Array<string> };
   invoiceAddReader: { 'channel'?: string; 'member'?: string; 'recipient'?: string };
   invoiceAnnul: Record<string, any>;
   invoiceCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
@@ -1627,6 +1671,7 @@ export interface RouteFields {
   invoicePrint: Record<string, any>;
   invoiceRemoveReader: { 'channel'?: string; 'member'?: string; 'recipient'?: string };
   invoiceReportPayment: { 'payment'?: InvoicesPayment; 'postingId'?: string };
+  invoiceTrails: { 'keys'?: Array<string> };
   invoiceUnlock: { 'channel'?: string; 'recipient'?: string };
   invoiceUnpost: { 'channel'?: string; 'postingId'?: string; 'recipient'?: string };
   issueCode: { 'person'?: string; 'unit'?: string };
@@ -1653,6 +1698,7 @@ export interface RouteFields {
   publicationDiscard: { 'reason'?: string; 'version'?: number };
   publicationOpen: { 'authorisation'?: string; 'purpose'?: string };
   publicationSetItems: { 'items'?: Array<PublicationsItem> };
+  publicationTrails: { 'keys'?: Array<string> };
   publicationValue: { 'through'?: number };
   publicationWithdraw: { 'reason'?: string; 'version'?: number };
   sendApplication: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'number'?: string; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } };
@@ -1672,6 +1718,7 @@ export interface RouteFields {
   settlementRemoveReader: { 'member'?: string };
   settlementReserve: { 'invoice'?: string };
   settlementRevoke: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number };
+  settlementTrails: { 'keys'?: Array<string> };
   settlementUpload: { 'channel'?: string; 'recipient'?: string; 'revoke'?: boolean };
   settlementVoid: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number };
   statementAddReader: { 'member'?: string };
@@ -1684,6 +1731,7 @@ export interface RouteFields {
   statementLayout: { 'format'?: 'pdf' | 'ofd' };
   statementOpen: { 'authorisation'?: string; 'purpose'?: string };
   statementRemoveReader: { 'member'?: string };
+  statementTrails: { 'keys'?: Array<string> };
   statementUphold: { 'reason'?: string; 'version'?: number };
   statementWithdraw: { 'reason'?: string; 'version'?: number };
   storeBankProfile: { 'profile'?: Record<string, any> };

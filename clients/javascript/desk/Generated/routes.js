@@ -114,6 +114,10 @@ export class Routes {
     return this.#caller.json('GET', 'account/{key}/trail', { key, parameters });
   }
 
+  accountTrails(fields) {
+    return this.#caller.json('POST', 'account/trails', { fields });
+  }
+
   aidCheck(fields) {
     return this.#caller.json('POST', 'aid', { fields });
   }
@@ -196,6 +200,10 @@ export class Routes {
 
   archiveTrail(key, parameters) {
     return this.#caller.json('GET', 'archive/{key}/trail', { key, parameters });
+  }
+
+  archiveTrails(fields) {
+    return this.#caller.json('POST', 'archive/trails', { fields });
   }
 
   archiveTransfer(key, fields, idempotencyKey) {
@@ -474,6 +482,10 @@ export class Routes {
     return this.#caller.json('GET', 'claim/{key}/trail', { key, parameters });
   }
 
+  claimTrails(fields) {
+    return this.#caller.json('POST', 'claim/trails', { fields });
+  }
+
   claimWithdraw(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'claim/{key}/withdraw', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -678,6 +690,10 @@ export class Routes {
     return this.#caller.json('GET', 'fund/{key}/trail', { key, parameters });
   }
 
+  fundTrails(fields) {
+    return this.#caller.json('POST', 'fund/trails', { fields });
+  }
+
   importList(key) {
     return this.#caller.json('GET', 'imports/{key}', { key });
   }
@@ -776,6 +792,10 @@ export class Routes {
 
   invoiceTrail(key, parameters) {
     return this.#caller.json('GET', 'invoice/{key}/trail', { key, parameters });
+  }
+
+  invoiceTrails(fields) {
+    return this.#caller.json('POST', 'invoice/trails', { fields });
   }
 
   invoiceUnlock(key, fields, parameters, idempotencyKey) {
@@ -1030,6 +1050,10 @@ export class Routes {
     return this.#caller.json('GET', 'publication/{key}/trail', { key, parameters });
   }
 
+  publicationTrails(fields) {
+    return this.#caller.json('POST', 'publication/trails', { fields });
+  }
+
   publicationValue(key, fields, idempotencyKey) {
     return this.#caller.json('POST', 'publication/{key}/value', { key, fields, idempotencyKey, once: true });
   }
@@ -1166,6 +1190,10 @@ export class Routes {
     return this.#caller.json('GET', 'settlement/{key}/trail', { key, parameters });
   }
 
+  settlementTrails(fields) {
+    return this.#caller.json('POST', 'settlement/trails', { fields });
+  }
+
   settlementUpload(key, fields, idempotencyKey) {
     return this.#caller.json('POST', 'settlement/{key}/upload', { key, fields, idempotencyKey, once: true });
   }
@@ -1252,6 +1280,10 @@ export class Routes {
 
   statementTrail(key, parameters) {
     return this.#caller.json('GET', 'statement/{key}/trail', { key, parameters });
+  }
+
+  statementTrails(fields) {
+    return this.#caller.json('POST', 'statement/trails', { fields });
   }
 
   statementUphold(key, fields, parameters, idempotencyKey) {

@@ -87,6 +87,10 @@ AccountSetStanding = TypedDict("AccountSetStanding", {
     "standing": "AccountsStanding",
 }, total=False)
 
+AccountTrails = TypedDict("AccountTrails", {
+    "keys": "list[str]",
+}, total=False)
+
 AccountsIdentityCheck = TypedDict("AccountsIdentityCheck", {
     "means": "Literal['FACE', 'CARRIER', 'SMS', 'ID_CARD', 'INSURANCE_CODE']",
     "outcome": "Literal['FAILED', 'RECOGNISED', 'VERIFIED']",
@@ -176,6 +180,10 @@ ArchiveRemoveReader = TypedDict("ArchiveRemoveReader", {
 ArchiveRevoke = TypedDict("ArchiveRevoke", {
     "reason": "str",
     "version": "int",
+}, total=False)
+
+ArchiveTrails = TypedDict("ArchiveTrails", {
+    "keys": "list[str]",
 }, total=False)
 
 ArchiveTransfer = TypedDict("ArchiveTransfer", {
@@ -571,6 +579,10 @@ ClaimReview = TypedDict("ClaimReview", {
     "version": "int",
 }, total=False)
 
+ClaimTrails = TypedDict("ClaimTrails", {
+    "keys": "list[str]",
+}, total=False)
+
 ClaimWithdraw = TypedDict("ClaimWithdraw", {
     "reason": "str",
     "version": "int",
@@ -825,6 +837,10 @@ FundStop = TypedDict("FundStop", {
     "reason": "str",
 }, total=False)
 
+FundTrails = TypedDict("FundTrails", {
+    "keys": "list[str]",
+}, total=False)
+
 FundsAddEntry = TypedDict("FundsAddEntry", {
     "amountFen": "int",
     "claims": "list[str]",
@@ -908,6 +924,10 @@ InvoiceRemoveReader = TypedDict("InvoiceRemoveReader", {
 InvoiceReportPayment = TypedDict("InvoiceReportPayment", {
     "payment": "InvoicesPayment",
     "postingId": "str",
+}, total=False)
+
+InvoiceTrails = TypedDict("InvoiceTrails", {
+    "keys": "list[str]",
 }, total=False)
 
 InvoiceUnlock = TypedDict("InvoiceUnlock", {
@@ -1108,6 +1128,10 @@ PublicationOpen = TypedDict("PublicationOpen", {
 
 PublicationSetItems = TypedDict("PublicationSetItems", {
     "items": "list[PublicationsItem]",
+}, total=False)
+
+PublicationTrails = TypedDict("PublicationTrails", {
+    "keys": "list[str]",
 }, total=False)
 
 PublicationValue = TypedDict("PublicationValue", {
@@ -1331,6 +1355,10 @@ SettlementRevoke = TypedDict("SettlementRevoke", {
     "version": "int",
 }, total=False)
 
+SettlementTrails = TypedDict("SettlementTrails", {
+    "keys": "list[str]",
+}, total=False)
+
 SettlementUpload = TypedDict("SettlementUpload", {
     "channel": "str",
     "recipient": "str",
@@ -1390,6 +1418,10 @@ StatementOpen = TypedDict("StatementOpen", {
 
 StatementRemoveReader = TypedDict("StatementRemoveReader", {
     "member": "str",
+}, total=False)
+
+StatementTrails = TypedDict("StatementTrails", {
+    "keys": "list[str]",
 }, total=False)
 
 StatementUphold = TypedDict("StatementUphold", {

@@ -139,6 +139,11 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "account/{key}/trail", key=key, parameters=parameters)
 
+    def account_trails(self, fields: typed.AccountTrails | dict) -> dict:
+        """POST /v1/account/trails. The histories of up to 1,024 records, each proven. Ask for
+        missing ones singly."""
+        return self._caller.json("POST", "account/trails", fields=fields)
+
     def aid_check(self, fields: typed.AidCheck | dict) -> dict:
         """POST /v1/aid. Lists the persons whose own share of a year is over their identity's line."""
         return self._caller.json("POST", "aid", fields=fields)
@@ -240,6 +245,11 @@ class Routes:
         """GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
         return self._caller.json("GET", "archive/{key}/trail", key=key, parameters=parameters)
+
+    def archive_trails(self, fields: typed.ArchiveTrails | dict) -> dict:
+        """POST /v1/archive/trails. The histories of up to 1,024 records, each proven. Ask for
+        missing ones singly."""
+        return self._caller.json("POST", "archive/trails", fields=fields)
 
     def archive_transfer(self, key: str, fields: typed.ArchiveTransfer | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/transfer. Hands an archive over under a confirmed statement,
@@ -574,6 +584,11 @@ class Routes:
         that are left out."""
         return self._caller.json("GET", "claim/{key}/trail", key=key, parameters=parameters)
 
+    def claim_trails(self, fields: typed.ClaimTrails | dict) -> dict:
+        """POST /v1/claim/trails. The histories of up to 1,024 records, each proven. Ask for
+        missing ones singly."""
+        return self._caller.json("POST", "claim/trails", fields=fields)
+
     def claim_withdraw(self, key: str, fields: typed.ClaimWithdraw | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven
         receipt."""
@@ -807,6 +822,11 @@ class Routes:
         that are left out."""
         return self._caller.json("GET", "fund/{key}/trail", key=key, parameters=parameters)
 
+    def fund_trails(self, fields: typed.FundTrails | dict) -> dict:
+        """POST /v1/fund/trails. The histories of up to 1,024 records, each proven. Ask for missing
+        ones singly."""
+        return self._caller.json("POST", "fund/trails", fields=fields)
+
     def import_list(self, key: str) -> dict:
         """GET /v1/imports/{key}. One of the operator's own lists, with its rows. Not proven."""
         return self._caller.json("GET", "imports/{key}", key=key)
@@ -926,6 +946,11 @@ class Routes:
         """GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
         return self._caller.json("GET", "invoice/{key}/trail", key=key, parameters=parameters)
+
+    def invoice_trails(self, fields: typed.InvoiceTrails | dict) -> dict:
+        """POST /v1/invoice/trails. The histories of up to 1,024 records, each proven. Ask for
+        missing ones singly."""
+        return self._caller.json("POST", "invoice/trails", fields=fields)
 
     def invoice_unlock(self, key: str, fields: typed.InvoiceUnlock | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven
@@ -1230,6 +1255,11 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "publication/{key}/trail", key=key, parameters=parameters)
 
+    def publication_trails(self, fields: typed.PublicationTrails | dict) -> dict:
+        """POST /v1/publication/trails. The histories of up to 1,024 records, each proven. Ask for
+        missing ones singly."""
+        return self._caller.json("POST", "publication/trails", fields=fields)
+
     def publication_value(self, key: str, fields: typed.PublicationValue | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/value. Calculates the value of a plan's points through a
         month, and proposes it."""
@@ -1400,6 +1430,11 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "settlement/{key}/trail", key=key, parameters=parameters)
 
+    def settlement_trails(self, fields: typed.SettlementTrails | dict) -> dict:
+        """POST /v1/settlement/trails. The histories of up to 1,024 records, each proven. Ask for
+        missing ones singly."""
+        return self._caller.json("POST", "settlement/trails", fields=fields)
+
     def settlement_upload(self, key: str, fields: typed.SettlementUpload | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded
         the invoice; with `revoke` frees it."""
@@ -1507,6 +1542,11 @@ class Routes:
         """GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
         return self._caller.json("GET", "statement/{key}/trail", key=key, parameters=parameters)
+
+    def statement_trails(self, fields: typed.StatementTrails | dict) -> dict:
+        """POST /v1/statement/trails. The histories of up to 1,024 records, each proven. Ask for
+        missing ones singly."""
+        return self._caller.json("POST", "statement/trails", fields=fields)
 
     def statement_uphold(self, key: str, fields: typed.StatementUphold | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven

@@ -106,7 +106,7 @@ final class PatientPage: Sendable {
         + "require-trusted-types-for 'script'",
       "referrer-policy": "no-referrer", "cache-control": "no-store",
       "x-content-type-options": "nosniff",
-    ]) { $1 }
+    ]) { own, _ in own }
     if request.path == "/confirm" { response.headers["cross-origin-opener-policy"] = "same-origin" }
     return response
   }
@@ -134,7 +134,9 @@ final class PatientPage: Sendable {
       else { throw Problem.patient("invalid", 400, field: "body") }
       let visit = Visit(request: request, fields: fields, loggedIn: patient)
       let work: @Sendable () async throws -> WebResponse = {
-        try await self.bounded(patient) { try await operation.handler(self, visit) }
+        try await self.desk.asOneJob {
+          try await self.bounded(patient) { try await operation.handler(self, visit) }
+        }
       }
       guard operation.callsProvider, let key = request.header("idempotency-key") else {
         return try await work()
@@ -157,8 +159,9 @@ final class PatientPage: Sendable {
     if isEmbeddable(path) || path == "/confirm" {
       return Workbench.file(at: "/static/Patient/index.html")
     }
-    let isOwn = path.hasPrefix("/static/Patient/") && !path.hasSuffix(".html")
-    return isOwn || sharedFiles.contains(path) ? Workbench.file(at: path) : nil
+    let name = Workbench.name(at: path)
+    let isOwn = name.hasPrefix("/static/Patient/") && !name.hasSuffix(".html")
+    return isOwn || sharedFiles.contains(name) ? Workbench.file(at: path) : nil
   }
 
   private func bounded(
