@@ -10,20 +10,15 @@ import statistics
 import time
 from collections.abc import Callable
 
-from applicants import person
+import visits
 from arguments import counts
 from costs import Meter
 from nation import Nation
-from treatments import invoice, key, settlement
+from treatments import key
 
 SINGLES = 11
-INVOICES_OF_PERSON = 4
 # Below the time that one command may take in a story.
 FILES_AT_ONCE = 10_000
-
-
-def payer(number: int) -> str:
-    return person(number // INVOICES_OF_PERSON % 30_000)
 
 
 def wait(condition: Callable[[], bool], pause: float) -> None:
@@ -70,9 +65,6 @@ def work(meter: Meter, homes: list[str]) -> dict[str, float]:
 def measure(nation: Nation, count: int) -> None:
     finance, insurance = nation.desk("finance", "finance"), nation.desk("hainan", "insurance")
 
-    def file(number: int) -> bytes:
-        return invoice(number, payer(number), settlement=f"S{number}")
-
     def is_done(number: int) -> bool:
         trail = insurance.ask(f"/v1/invoice/{key(number)}/trail").body
         return {"attribute", "link"} <= {event["operation"] for event in trail.get("events", [])}
@@ -81,11 +73,11 @@ def measure(nation: Nation, count: int) -> None:
         return "upload" in finance.done(f"/v1/invoice/{key(number)}")["value"]
 
     numbers = range(1, SINGLES + count + 1)
-    for folder in write(nation.files / "s", numbers, lambda n: settlement(f"S{n}", payer(n))):
+    for folder in write(nation.files / "s", numbers, visits.settlement):
         nation.yilian("hainan", "settlement", "import", folder)
     delays = []
     for number in numbers[:SINGLES]:
-        finance.done("/v1/invoice", file(number))
+        finance.done("/v1/invoice", visits.invoice(number))
         start = time.monotonic()
         wait(lambda: is_done(number), 0.05)
         delays.append(time.monotonic() - start)
@@ -94,7 +86,7 @@ def measure(nation: Nation, count: int) -> None:
     print(f"delay: median {median:.2f} s, longest {max(delays):.2f} s", flush=True)
 
     many = numbers[SINGLES:]
-    invoices = write(nation.files / "i", many, file)
+    invoices = write(nation.files / "i", many, visits.invoice)
     homes = [home for home in nation.homes() if "finance" in home or "hainan" in home]
     meter = Meter(nation)
     before = work(meter, homes)
@@ -115,8 +107,10 @@ def measure(nation: Nation, count: int) -> None:
         wait(lambda: is_uploaded(number), 0.25)
     seconds = time.monotonic() - start
     print(f"with their uploads to finance: {seconds:.1f} s, {count / seconds:.0f} a second")
-    for name, spent in work(meter, homes).items():
-        print(f"for each invoice: {(spent - before[name]) / count:.2f} {name}")
+    each = {name: (spent - before[name]) / count for name, spent in work(meter, homes).items()}
+    each["ms of CPU in all"] = sum(value for name, value in each.items() if "CPU" in name)
+    for name, value in each.items():
+        print(f"for each invoice: {value:.2f} {name}")
     assert not insurance.done("/v1/todos")["todos"]
     for home in homes:
         print(f"peak memory of {home}: {peak_mib(nation, home)} MiB")
@@ -124,5 +118,5 @@ def measure(nation: Nation, count: int) -> None:
 
 if __name__ == "__main__":
     (invoices,) = counts(1) or [10_000]
-    with Nation(desks={"hainan": ["insurance"], "finance": ["finance"]}) as running:
+    with Nation(visits.manifest(), visits.DESKS) as running:
         measure(running, invoices)

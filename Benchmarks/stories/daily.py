@@ -12,7 +12,6 @@ from month import settlement
 
 Command = tuple[str, list[str]]
 
-PERSONS, INSTITUTIONS = 100, 25
 PATIENT = applicants.person(9_000)
 NUMBER = 7_900_000_000
 INVOICE = f"{CODE}:{NUMBER}"
@@ -46,8 +45,10 @@ def command(line: str, remark: str = "") -> Command:
 
 
 class Day:
-    def __init__(self, chain: Chain) -> None:
+    def __init__(self, chain: Chain, persons: int = 100) -> None:
         self.chain = chain
+        self.persons = persons
+        self.institutions = max(1, persons // 4)
         self.files: pathlib.Path = chain.nation.files
 
     def write(self, name: str, lines: Iterable[object]) -> pathlib.Path:
@@ -99,7 +100,7 @@ class Day:
             yield command(line)
 
     def many_claims(self) -> Iterator[Command]:
-        persons = {n: applicants.person(9_000 + n) for n in range(1, PERSONS + 1)}
+        persons = {n: applicants.person(9_000 + n) for n in range(1, self.persons + 1)}
         rows = [f"{person},460100,310,2025-01-01" for person in persons.values()]
         accounts = self.write("accounts.csv", ["身份证号,统筹区,险种,开始日期", *rows])
         facts = FACTS | {"business": "ALLOWANCE", "askedFen": 10_000}
@@ -123,7 +124,7 @@ class Day:
         for n in persons:
             typed = f"claim payee 460000:C{n} --name 示例人 --account 99{n:014} {FIRST}"
             self.chain.yilian(*typed.split())
-        total = f"--total {PERSONS * 100}"
+        total = f"--total {self.persons * 100}"
         yield command(f"claim confirm-basis --file {names} {total} {FIRST}")
         yield command(f"claim each review {names} {total} {FIRST}")
         yield command(f"claim each approve {names} {total} {SECOND}")
@@ -142,16 +143,17 @@ class Day:
 
     def settlements(self) -> Command:
         (self.files / "month").mkdir()
-        for index in range(INSTITUTIONS * 10):
-            person = applicants.person(9_001 + index % PERSONS)
+        for index in range(self.institutions * 10):
+            # Three visits of a person, each on another day.
+            person = applicants.person(9_001 + index // 3 % self.persons)
             self.write(f"month/{index}.json", [settlement(202501, *divmod(index, 10), person)])
         return command(f"settlement import {self.files}/month")
 
     def month(self) -> Iterator[Command]:
         """These need the flows to have told finance of the settlements."""
-        rows = [f"H46{number:09},示例医院,99{number:014}" for number in range(INSTITUTIONS)]
+        rows = [f"H46{number:09},示例医院,99{number:014}" for number in range(self.institutions)]
         payees = self.write("institutions.csv", ["医疗机构,收款人,收款账号", *rows])
-        total = f"--total {INSTITUTIONS * 10 * 90}"
+        total = f"--total {self.institutions * 10 * 90}"
         yield command(f"month claim 202501 --place 460000 {HANDLER}")
         yield command(f"month payees 202501 {payees} {HANDLER}")
         yield command(f"month payees 202501 {payees} {FIRST}", " (second)")

@@ -1,82 +1,108 @@
-"""Measures the bytes that a record takes on one validator, without an archive and with a bucket.
+"""Measures what a collected visit leaves on one validator of the province and of finance, and in
+the province's archive in a bucket.
 
-usage: Benchmarks/story BUILD sizes      after scripts/setup-tools buckets
+usage: Benchmarks/story BUILD sizes [VISITS]      default: 20000; after scripts/setup-tools buckets
 """
 
+import contextlib
 import pathlib
 import re
-import signal
+import subprocess
 import time
 
-
-from rig import Case, Program, attempt, yilian
+import visits
+from arguments import counts
+from collect import wait, write
+from costs import Meter
+from nation import Nation
 from store import Store
-from waiting import eventually
+from treatments import key
+from world import run
 
-RUNS, RECORDS = 4, 16_384
+CHAINS = ("hainan", "finance")
 KEPT_BLOCKS = 100
 
 
 def size(folder: pathlib.Path) -> int:
     """A running node's files may vanish while they are counted."""
-    return int(attempt("du", "--summarize", "--bytes", folder).stdout.split()[0])
+    done = subprocess.run(["du", "--summarize", "--bytes", folder], capture_output=True)
+    return int(done.stdout.split()[0])
 
 
-def wait_for_merging(data: pathlib.Path, before: int) -> None:
-    """The node frees the archived blocks' space afterwards, and a stop would end that work."""
-    eventually(lambda: size(data) < 0.9 * before)
-    last = None
-    while last != (last := size(data) >> 20):
-        time.sleep(5)
+def gauge(meter: Meter, chain: str, name: str) -> float:
+    (value,) = re.findall(rf"^{name} (\S+)$", meter.metrics(chain), re.M)
+    return float(value)
 
 
-def restart(node: Program) -> None:
+def restart(nation: Nation) -> None:
     """A start writes out what RocksDB's log holds."""
-    node.signal(signal.SIGTERM)
-    node.process.wait()
-    node.start()
-    node.wait_until_ready()
+    nation.yilian("", "network", "stop")
+    nation.start()
 
 
-def show(title: str, **sizes: int) -> None:
-    figures = (f"{name} {count / (RUNS * RECORDS) / 1000:.1f} KB" for name, count in sizes.items())
-    print(f"{title}: {', '.join(figures)}", flush=True)
+def taken(meter: Meter, chain: str) -> dict[str, float]:
+    return {
+        "bytes of disk": size(meter.nation.folder / chain / "node-0/data"),
+        "bytes of the index's memory": gauge(meter, chain, "yilian_index_memory_bytes"),
+        "log entries": meter.log_size(chain),
+    }
 
 
-def measure(case: Case) -> None:
-    store = Store(case.folder, case.addCleanup)
-    create = f"network create --nodes 1 --desks none --base-port {case.base}"
-    yilian(*create.split(), "--dir", case.net)
-    node, archive = Program(case.net / "node-0", case), case.folder / "archive"
-    node.start()
-    node.wait_until_ready()
-    bench = ["bench", "--clients", 1, "--dir", case.net]
-    for _ in range(RUNS):
-        yilian(*bench, "--record", "real", "--singles", 1, "--batched", RECORDS)
-    height = node.metric("yilian_height")
+def collect(meter: Meter, count: int) -> None:
+    nation = meter.nation
+    numbers = range(1, count + 1)
+    for folder in write(nation.files / "s", numbers, visits.settlement):
+        nation.yilian("hainan", "settlement", "import", folder)
+    for folder in write(nation.files / "i", numbers, visits.invoice):
+        nation.yilian("finance", "invoice", "import", folder)
+    finance = nation.desk("finance", "finance")
+    for number in numbers[:: -max(1, count // 100)]:
+        wait(lambda: "upload" in finance.done(f"/v1/invoice/{key(number)}")["value"], 1)
+    meter.rest(5)
+
+
+def archive(meter: Meter, store: Store) -> dict[str, int]:
+    nation = meter.nation
+    home = nation.folder / "hainan/node-0"
+    folder = nation.files / "archive"
+    height = gauge(meter, "hainan", "yilian_height")
     # These small blocks are the ones that stay in the data directory.
-    yilian(*bench, "--singles", 3 * KEPT_BLOCKS, "--batched", 0)
-    restart(node)
-    before = size(node.home / "data")
-    show("without an archive", data=before)
-
-    bucket = store.bucket_file(case.folder / "bucket.json")
-    options = ["--to", archive, "--bucket", bucket, "--keep-blocks", KEPT_BLOCKS]
-    yilian("node", "archive", "--home", node.home, *options)
-    restart(node)
-    eventually(lambda: node.metric("yilian_archived_height") >= height, node.log.read_text)
-    wait_for_merging(node.home / "data", before)
-    restart(node)
+    for _ in range(2 * KEPT_BLOCKS):
+        nation.desk("hainan", "insurance").done(f"/v1/invoice/{key(1)}/open", {"purpose": "test"})
+    before = size(home / "data")
+    bucket = store.bucket_file(nation.files / "bucket.json")
+    options = ["--to", folder, "--bucket", bucket, "--keep-blocks", KEPT_BLOCKS]
+    run("yilian", "node", "archive", "--home", home, *options)
+    restart(nation)
+    wait(lambda: gauge(meter, "hainan", "yilian_archived_height") >= height, 1)
+    # The node frees the archived blocks' space afterwards, and a stop would end that work.
+    wait(lambda: size(home / "data") < 0.9 * before, 1)
+    last = None
+    while last != (last := size(home / "data") >> 20):
+        time.sleep(5)
+    restart(nation)
     objects = re.findall(r"<Size>(\d+)</Size>", store.curl("GET", "ledger").decode())
     assert len(objects) < 1_000, "the listing has a second page"
     stored = sum(map(int, objects))
-    show("with a bucket", data=size(node.home / "data"), archive=size(archive), bucket=stored)
+    return {"data directory": size(home / "data"), "archive": size(folder), "bucket": stored}
+
+
+def main(count: int = 20_000) -> None:
+    with contextlib.ExitStack() as stack:
+        nation = stack.enter_context(Nation(visits.manifest(), visits.DESKS))
+        meter = Meter(nation)
+        before = {chain: taken(meter, chain) for chain in CHAINS}
+        collect(meter, count)
+        restart(nation)
+        for chain in CHAINS:
+            for name, value in taken(meter, chain).items():
+                print(f"{chain}, for each visit: {(value - before[chain][name]) / count:.1f} {name}")
+        for chain, (member,) in visits.DESKS.items():
+            each = size(nation.desk(chain, member).home) / count
+            print(f"{chain}, for each visit: {each:.0f} bytes at the desk", flush=True)
+        for name, value in archive(meter, Store(nation.files, stack.callback)).items():
+            print(f"hainan with a bucket, for each visit: {value / count:.0f} bytes in the {name}")
 
 
 if __name__ == "__main__":
-    running = Case()
-    running.setUp()
-    try:
-        measure(running)
-    finally:
-        running.doCleanups()
+    main(*counts(1))
