@@ -96,7 +96,8 @@ def main(count: int = 20_000) -> None:
         restart(nation)
         for chain in CHAINS:
             for name, value in taken(meter, chain).items():
-                print(f"{chain}, for each visit: {(value - before[chain][name]) / count:.1f} {name}")
+                each = (value - before[chain][name]) / count
+                print(f"{chain}, for each visit: {each:.1f} {name}")
         for chain, (member,) in visits.DESKS.items():
             each = size(nation.desk(chain, member).home) / count
             print(f"{chain}, for each visit: {each:.0f} bytes at the desk", flush=True)

@@ -54,13 +54,16 @@ export class Desk {
       const answer = await this.#ask(path(kind) + query, content, headers);
       const ids = answer.receipts.map(({ transaction }) => transaction);
       const rows = [];
-      const keys = answer.records.filter(({ outcome }) => outcome !== 'other').map(({ key }) => key);
-      const trails = await this.#trails(kind, keys);
-      for (const { file, outcome, notes, key } of answer.records) {
-        const writers = outcome === 'recorded' ? ids : null;
-        const record = outcome === 'other' ? null
-          : await this.#written(kind, key, writers, () => true, trails.get(key));
-        rows.push({ file, outcome, notes, key: record && record.key, record });
+      for (let start = 0; start < answer.records.length; start += TRAILS_AT_ONCE) {
+        const some = answer.records.slice(start, start + TRAILS_AT_ONCE);
+        const keys = some.filter(({ outcome }) => outcome !== 'other').map(({ key }) => key);
+        const trails = await this.#trails(kind, keys);
+        for (const { file, outcome, notes, key } of some) {
+          const writers = outcome === 'recorded' ? ids : null;
+          const record = outcome === 'other' ? null
+            : await this.#written(kind, key, writers, () => true, trails.get(key));
+          rows.push({ file, outcome, notes, key: record && record.key, record });
+        }
       }
       return rows;
     });
@@ -175,18 +178,15 @@ export class Desk {
 
   /** The desk's answers about many trails, by key. Those that it leaves out are asked for singly. */
   async #trails(kind, keys) {
-    const fetched = new Map();
-    for (let start = 0; keys.length > 1 && start < keys.length; start += TRAILS_AT_ONCE) {
-      const seen = this.#logSize;
-      const body = JSON.stringify({ keys: keys.slice(start, start + TRAILS_AT_ONCE) });
-      const { trails } = await this.#ask(path(kind, 'trails'), body, AS_JSON).catch((error) => {
-        // One record that the member may not see has the whole request refused.
-        if (error instanceof Refused) return { trails: [] };
-        throw error;
-      });
-      for (const answer of trails) fetched.set(answer.key, { answer, seen });
-    }
-    return fetched;
+    if (keys.length < 2) return new Map();
+    const seen = this.#logSize;
+    const body = JSON.stringify({ keys });
+    const { trails } = await this.#ask(path(kind, 'trails'), body, AS_JSON).catch((error) => {
+      // One record that the member may not see has the whole request refused.
+      if (error instanceof Refused) return { trails: [] };
+      throw error;
+    });
+    return new Map(trails.map((answer) => [answer.key, { answer, seen }]));
   }
 
   /** Receipts name no record: only an event shows that one of these transactions wrote it. */

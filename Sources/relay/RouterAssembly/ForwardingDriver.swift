@@ -94,7 +94,7 @@ actor ForwardingDriver {
   func retry() { isRetrying = true }
 
   /// Each record that the other chain lacks, with its oldest failed change, or else its oldest.
-  /// Before them stands the number of changes that are not read yet.
+  /// After them stands the number of changes that are not read yet.
   var waiting: [WaitingWork] {
     let changes = progress.values.flatMap(\.queue.waiting)
       .sorted { $0.change.position < $1.change.position }
@@ -109,7 +109,7 @@ actor ForwardingDriver {
         kind, on: channel, record: "\(change.assets[0])", cause: kind == .failed ? cause : nil,
         sinceMs: change.timeMs)
     }
-    return (unlisted > 0 ? [rest] : []) + records
+    return records + (unlisted > 0 ? [rest] : [])
   }
 
   /// Gives each lane one turn.

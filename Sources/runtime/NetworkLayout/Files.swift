@@ -25,7 +25,8 @@ extension LayoutFault: CustomStringConvertible {
     case .unreadable(let path, let reason): "cannot read \(path): \(reason)"
     case .unwritable(let path, let reason): "cannot write \(path): \(reason)"
     case .tooLarge(let path, let bytes, let limit):
-      "\(path) has \(bytes) bytes, and such a file has at most \(limit): name another file"
+      "\(path) has \(bytes) bytes, and such a file has at most \(limit): check that it is the "
+        + "right file, and divide a table"
     case .malformed(let path, let reason): "\(path) is malformed: \(reason)"
     }
   }

@@ -11,6 +11,8 @@ package final class Spool {
 
   package init(endOf file: URL) { self.file = file }
 
+  package var isStandardOutput: Bool { Destination(file) == .descriptor(STDOUT_FILENO) }
+
   package func append(_ bytes: [UInt8]) throws(LayoutFault) {
     if handle == nil { handle = try unnamedFile() }
     try writing { try handle?.write(contentsOf: Data(bytes)) }

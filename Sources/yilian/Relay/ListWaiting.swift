@@ -39,8 +39,13 @@ struct ListWaiting: AsyncParsableCommand {
     }
 
     var cells: [Words] {
-      let what: Words =
-        record.map { "\($0)" } ?? (kind == .heldThere ? "records: \(count)" : "packets: \(count)")
+      let several: Words =
+        switch kind {
+        case .heldThere: "records: \(count)"
+        case .underWay, .closed: "further changes: \(count)"
+        default: "packets: \(count)"
+        }
+      let what: Words = record.map { "\($0)" } ?? several
       return ["\(router)", "\(channel)", what, "\(since ?? "")", cause, remedy]
     }
   }

@@ -142,10 +142,13 @@ public final class Desk {
       answer.getAsJsonArray("receipts").forEach(receipt -> ids.add(text(receipt, "transaction")));
       var rows = new ArrayList<Row>();
       List<JsonElement> records = answer.getAsJsonArray("records").asList();
-      List<String> keys = records.stream().filter(row -> !text(row, "outcome").equals("other"))
-          .map(row -> text(row, "key")).toList();
-      Map<String, Fetched> trails = trails(kind, keys);
-      for (JsonElement row : records) rows.add(row(kind, row, ids, trails));
+      for (int start = 0; start < records.size(); start += TRAILS_AT_ONCE) {
+        var some = records.subList(start, Math.min(records.size(), start + TRAILS_AT_ONCE));
+        List<String> keys = some.stream().filter(row -> !text(row, "outcome").equals("other"))
+            .map(row -> text(row, "key")).toList();
+        Map<String, Fetched> trails = trails(kind, keys);
+        for (JsonElement row : some) rows.add(row(kind, row, ids, trails));
+      }
       return rows;
     });
   }
@@ -283,17 +286,15 @@ public final class Desk {
   /** The desk's answers about many trails. Those that it leaves out are asked for singly. */
   private Map<String, Fetched> trails(String kind, List<String> keys) throws NotProven, Unanswered {
     var fetched = new HashMap<String, Fetched>();
-    for (int start = 0; keys.size() > 1 && start < keys.size(); start += TRAILS_AT_ONCE) {
-      long seen = logSize.get();
-      List<String> some = keys.subList(start, Math.min(keys.size(), start + TRAILS_AT_ONCE));
-      try {
-        JsonObject answer = connection.ask(connection.post(Map.of("keys", some), kind, "trails"));
-        for (JsonElement trail : answer.getAsJsonArray("trails")) {
-          fetched.put(text(trail, "key"), new Fetched(trail.getAsJsonObject(), seen));
-        }
-      } catch (Refused refusal) {
-        // One record that the member may not see has the whole request refused.
+    if (keys.size() < 2) return fetched;
+    long seen = logSize.get();
+    try {
+      JsonObject answer = connection.ask(connection.post(Map.of("keys", keys), kind, "trails"));
+      for (JsonElement trail : answer.getAsJsonArray("trails")) {
+        fetched.put(text(trail, "key"), new Fetched(trail.getAsJsonObject(), seen));
       }
+    } catch (Refused refusal) {
+      // One record that the member may not see has the whole request refused.
     }
     return fetched;
   }

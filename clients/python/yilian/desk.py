@@ -4,7 +4,7 @@ import json
 import time
 from base64 import b64decode
 from collections.abc import Collection
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from dataclasses import dataclass
 from ssl import SSLContext
 from urllib.parse import quote, urlencode
@@ -87,9 +87,12 @@ class Desk:
         with _well_formed():
             answer = self._ask(_path(kind) + query, file, headers)
             ids = {receipt["transaction"] for receipt in answer["receipts"]}
-            keys = [row["key"] for row in answer["records"] if row["outcome"] != "other"]
-            trails = self._trails(kind, keys)
-            return [self._row(kind, row, ids, trails) for row in answer["records"]]
+            rows = []
+            for start in range(0, len(answer["records"]), TRAILS_AT_ONCE):
+                some = answer["records"][start:start + TRAILS_AT_ONCE]
+                trails = self._trails(kind, [row["key"] for row in some if row["outcome"] != "other"])
+                rows += [self._row(kind, row, ids, trails) for row in some]
+            return rows
 
     def show(self, kind: str, key: str) -> Record | None:
         """Returns the record, or `None` if it is proven to be absent."""
@@ -197,15 +200,16 @@ class Desk:
 
     def _trails(self, kind: str, keys: list[str]) -> dict[str, tuple[dict, int]]:
         """The desk's answers about many trails. Those that it leaves out are asked for singly."""
-        fetched: dict[str, tuple[dict, int]] = {}
-        for start in range(0, len(keys) if len(keys) > 1 else 0, TRAILS_AT_ONCE):
-            seen = self._log_size
-            body = json.dumps({"keys": keys[start:start + TRAILS_AT_ONCE]}).encode()
+        if len(keys) < 2:
+            return {}
+        seen = self._log_size
+        body = json.dumps({"keys": keys}).encode()
+        try:
+            answer = self._ask(_path(kind, "trails"), body, {"Content-Type": "application/json"})
+        except Refused:
             # One record that the member may not see has the whole request refused.
-            with suppress(Refused):
-                answer = self._ask(_path(kind, "trails"), body, {"Content-Type": "application/json"})
-                fetched |= {trail["key"]: (trail, seen) for trail in answer["trails"]}
-        return fetched
+            return {}
+        return {trail["key"]: (trail, seen) for trail in answer["trails"]}
 
     def _row(self, kind, row, ids, trails):
         outcome, record = row["outcome"], None

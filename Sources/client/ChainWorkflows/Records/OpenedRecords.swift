@@ -8,7 +8,8 @@ extension Session {
   package func contents(
     of records: [AssetID], under use: AssetID, take: (AssetID, [UInt8]) async throws -> Void
   ) async throws {
-    try await forEach(records, under: use, further: { _ in false }) { record, fetched in
+    let noFurther: (UInt32) -> Bool = { _ in false }
+    try await forEach(records, under: use, further: noFurther) { record, fetched in
       let main = try await fetched.content(
         of: record, under: use, by: identity, timeMs: clock.nowMs())
       try await take(record, main.content)
@@ -19,7 +20,7 @@ extension Session {
   package func files(
     of records: [AssetID], under use: AssetID, take: (AssetID, [[UInt8]]) async throws -> Void
   ) async throws {
-    try await forEach(records, under: use, further: { _ in true }) { record, fetched in
+    try await forEach(records, under: use) { record, fetched in
       try await take(
         record, fetched.files(of: record, under: use, by: identity, timeMs: clock.nowMs()))
     }
@@ -37,7 +38,7 @@ extension Session {
   }
 
   private func forEach(
-    _ records: [AssetID], under use: AssetID, further isWanted: (UInt32) -> Bool,
+    _ records: [AssetID], under use: AssetID, further isWanted: (UInt32) -> Bool = { _ in true },
     visit: (AssetID, _ fetched: RemoteLedger) async throws -> Void
   ) async throws {
     var unread = records[...]

@@ -45,6 +45,10 @@ extension Forwarder {
       case .undelivered, nil: due.append(place)
       }
     }
+    // One that has failed before rests longer each time, also while there is no room.
+    func unsentOutcome(at place: Int) -> Outcome {
+      fates[place].map { .failed(reason: $0.reason) } ?? .waiting
+    }
     var unsent: [Shared] = []
     var rest = due[...]
     // Once the room is taken, an invoice need not be read to know that it waits.
@@ -61,11 +65,11 @@ extension Forwarder {
           outcomes[place] = lackOfKey
           continue
         }
-        outcomes[place] = fates[place].map { .failed(reason: $0.reason) } ?? .waiting
+        outcomes[place] = unsentOutcome(at: place)
         unsent.append((place, value.asset, packet))
       }
     }
-    for place in rest { outcomes[place] = .waiting }
+    for place in rest { outcomes[place] = unsentOutcome(at: place) }
     guard !unsent.isEmpty else { return outcomes }
     for (place, reason) in try await send(Array(unsent.prefix(room))) {
       outcomes[place] = .failed(reason: reason)

@@ -96,18 +96,23 @@ extension Desk {
     return response(answer, kind, call) { _ in history }
   }
 
-  /// Those of some records that exist, and whose whole histories fit one answer of a node.
+  /// Those of some records that exist, and whose whole histories fit one answer of a node. Each
+  /// proof has all links, so on an old chain the last ones may find no room.
   fileprivate func trails(_ kind: Kind, _ call: Call) async throws -> WebResponse {
-    guard case .list(let given)? = call.fields["keys"], case let keys = given.compactMap(\.text),
-      keys.count == given.count, 1...RemoteLedger.assetsAtOnce ~= keys.count
+    guard case .list(let given)? = call.fields["keys"], case let texts = given.compactMap(\.text),
+      texts.count == given.count, 1...RemoteLedger.assetsAtOnce ~= texts.count
     else { throw Problem.invalid("keys", "", remedy: "give a list of 1 to 1,024 keys") }
+    let keys = texts.map { String($0.trimmingPrefix("\(kind.assets.namespace)/")) }
     for key in keys { try Problem.check(name: key, of: "keys") }
+    var room = 32 << 20
     let offers = try await Offers(for: call, at: self)
     var trails: [JSON] = []
     for (key, answer) in zip(keys, try await ledger.newestEvents(of: keys.map(kind.asset)))
-    where answer.fact?.isComplete == true {
+    where answer.fact?.isComplete == true && room > 0 {
       let history = try await history(in: answer, kind, call, offers)
-      trails.append(proven(answer, kind, key, call) + history)
+      let trail = proven(answer, kind, key, call) + history
+      room -= trail["proof"]?.text?.utf8.count ?? 0
+      trails.append(trail)
     }
     return WebResponse(["trails": .list(trails)])
   }

@@ -186,7 +186,8 @@ struct ExportOptions: ParsableArguments {
       let export = ExportSource(genesis: ledger.genesis) { end.pieces(after: beginning) }
       let view = try output.view(of: export)
       try end.write(after: beginning)
-      try output.show(view, of: export)
+      // Anything behind the export would make it malformed.
+      try end.isStandardOutput ? output.writeReport(of: view) : output.show(view, of: export)
       let size = beginning.count + end.byteCount
       Terminal.error("wrote \(out), \(size) bytes: check it with 'yilian audit verify'")
     }

@@ -5,11 +5,35 @@ internal import Foundation
 internal import LedgerModel
 internal import Wording
 
-/// An export that can be read more than once.
-struct ExportSource {
+/// An export that can be read more than once, and then has the same bytes.
+final class ExportSource {
+  typealias Pieces = () throws -> [UInt8]
+
   let genesis: Genesis
+  private let begin: () throws -> Pieces
+  /// Of the pieces of the first reading.
+  private var digests: [Digest] = []
+
+  init(genesis: Genesis, begin: @escaping () throws -> Pieces) {
+    self.genesis = genesis
+    self.begin = begin
+  }
+
   /// Begins at the first byte. Its result gives the next piece, and an empty one at the end.
-  let open: () throws -> () throws -> [UInt8]
+  func open() throws -> Pieces {
+    let next = try begin()
+    var index = 0
+    return { [self] in
+      let piece = try next()
+      let digest = genesis.suite.hash(piece.span)
+      if index == digests.count { digests.append(digest) }
+      guard digests[index] == digest else {
+        throw Failure.refused("NOT PROVEN: the export changed while it was read")
+      }
+      index += 1
+      return piece
+    }
+  }
 }
 
 /// How findings are shown.
@@ -29,10 +53,13 @@ struct AuditOutput: ParsableArguments {
     }
   }
 
+  func writeReport(of view: AuditView) throws {
+    guard let report else { return }
+    try (isWorkbook ? view.longReport : view.report).write(to: report, isSecret: true)
+  }
+
   func show(_ view: AuditView, of export: ExportSource) throws {
-    if let report {
-      try (isWorkbook ? view.longReport : view.report).write(to: report, isSecret: true)
-    }
+    try writeReport(of: view)
     guard json else { return view.show() }
     guard view.entries?.count != view.entryCount else { return try Terminal.json(view) }
     try proving { try showLongJSON(view, of: export) }
@@ -42,7 +69,7 @@ struct AuditOutput: ParsableArguments {
   private func showLongJSON(_ view: AuditView, of export: ExportSource) throws {
     var separator = ""
     Terminal.json(part: #"{"entries": ["#)
-    let findings = try AuditFindings(
+    _ = try AuditFindings(
       reading: export.open(), genesis: export.genesis,
       lines: { portion in
         guard !portion.isEmpty else { return }
@@ -50,9 +77,6 @@ struct AuditOutput: ParsableArguments {
         Terminal.json(part: separator + list.dropFirst().dropLast())
         separator = ","
       })
-    guard findings.digest.hex == view.export else {
-      throw Failure.refused("NOT PROVEN: the export changed while it was read")
-    }
     var rest = view
     rest.entries = nil
     Terminal.json(part: "]," + (try Terminal.jsonText(rest)).dropFirst())
