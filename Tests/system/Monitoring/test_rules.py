@@ -13,8 +13,6 @@ GIB, DAY = 2**30, 86_400
 FULL = 'yilian_api_refusals_total{code="pool.full"}'
 # Minutes before a fault: longer than most rules wait, or long enough for a trend.
 CALM, TREND = 20, 240
-# Two days of samples, and six hours of waiting.
-LONG_TREND = 54 * 60
 
 
 def votes(*silent):
@@ -25,13 +23,6 @@ def latency(within_5_s):
     """Of 100 submissions a minute, so many take up to 5 s, and the others up to 10 s."""
     name = 'yilian_api_request_duration_seconds_bucket{route="POST /v1/transactions",le="%s"}'
     return {name % "5": f"+{within_5_s}", name % "10": "+100", name % "+Inf": "+100"}
-
-
-def index(days):
-    """It grows by a byte a minute."""
-    return {
-        "yilian_index_memory_bytes": (0, 1), "yilian_memory_limit_bytes": 1_000_000,
-        "process_resident_memory_bytes": 800_000 - days * 1440}
 
 
 def flows(desk):
@@ -89,12 +80,6 @@ STORIES = {
     "a disk has 13 days left": Story(
         {}, {"DiskFills": 0}, {"yilian_disk_free_bytes": (14 * GIB, -GIB // 1440)}, calm=TREND),
     "a disk has 15 days left": Story({}, {}, {"yilian_disk_free_bytes": (16 * GIB, -GIB // 1440)}, calm=TREND),
-    "a disk has 110 days left": Story(
-        {}, {"DiskOutgrown": 0}, {"yilian_disk_free_bytes": (113 * GIB, -GIB // 1440)}, calm=LONG_TREND),
-    "a disk has 130 days left": Story(
-        {}, {}, {"yilian_disk_free_bytes": (133 * GIB, -GIB // 1440)}, calm=LONG_TREND),
-    "the index fills the memory in 110 days": Story({}, {"MemoryOutgrown": 0}, index(110), calm=LONG_TREND),
-    "the index fills the memory in 130 days": Story({}, {}, index(130), calm=LONG_TREND),
     "a disk is nearly full": Story({"yilian_disk_free_bytes": 5 * GIB - 1}, {"DiskLow": 2}),
     "damage is not repaired": Story({"yilian_damaged": 1}, {"DataDamaged": 5}),
     "a node began from a snapshot": Story({"yilian_held_from_height": 2}, {"HistoryMissing": 0}),
@@ -148,6 +133,38 @@ STORIES = {
 }
 
 
+def disk(days):
+    """It shrinks by 1 GiB a day."""
+    return {"yilian_disk_free_bytes": f"{(days + 1) * GIB}-{GIB // 24}x60"}
+
+
+def index(days):
+    """It grows by a byte an hour."""
+    return {
+        "yilian_index_memory_bytes": "0+1x60", "yilian_memory_limit_bytes": "100000x60",
+        "process_resident_memory_bytes": f"{80_000 - days * 24}x60"}
+
+
+# Samples by the hour, and the alerts after two days of samples and six hours of waiting.
+TRENDS = {
+    "a disk has 110 days left": (disk(110), ["DiskOutgrown"]),
+    "a disk has 130 days left": (disk(130), []),
+    "the index fills the memory in 110 days": (index(110), ["MemoryOutgrown"]),
+    "the index fills the memory in 130 days": (index(130), []),
+}
+
+
+def trend_test(title, series, alerts):
+    return {
+        "name": title, "interval": "1h",
+        "input_series": [
+            {"series": f'{name}{{job="yilian-node",instance="n"}}', "values": values} for name, values in series.items()],
+        "promql_expr_test": [{
+            "expr": 'group by (alertname) (ALERTS{alertstate="firing"})', "eval_time": f"{hour}h",
+            "exp_samples": [{"labels": f'{{alertname="Yilian{alert}"}}', "value": 1} for alert in firing],
+        } for hour, firing in ((53, []), (54, alerts))]}
+
+
 def samples(before, after, story):
     """One value a minute: as `before` says while all is calm, and then as `after` does."""
     values, total = [], 0
@@ -192,12 +209,19 @@ class Rules(unittest.TestCase):
 
     def test_each_alert_fires_in_its_minute_and_not_before_and_no_other_does(self):
         tests = [promtool_test(title, story) for title, story in STORIES.items()]
+        self.evaluate(tests, "1m")
+
+    def test_growth_is_told_four_months_ahead(self):
+        self.evaluate([trend_test(title, *trend) for title, trend in TRENDS.items()], "1h")
+
+    def evaluate(self, tests, interval):
         with tempfile.NamedTemporaryFile("w") as file:
-            json.dump({"rule_files": [str(RULES)], "evaluation_interval": "1m", "tests": tests}, file)
+            json.dump({"rule_files": [str(RULES)], "evaluation_interval": interval, "tests": tests}, file)
             file.flush()
             self.promtool("test", "rules", file.name)
 
     def test_each_alert_has_a_story_and_a_remedy(self):
-        self.assertEqual({alert for story in STORIES.values() for alert in story.alerts}, self.alerts)
+        told = [*(story.alerts for story in STORIES.values()), *(alerts for _, alerts in TRENDS.values())]
+        self.assertEqual(set().union(*told), self.alerts)
         page = (ROOT / "docs/reference/alerts.md").read_text("utf-8")
         self.assertEqual(set(re.findall(r"^\| `Yilian(\w+)`", page, re.MULTILINE)), self.alerts)

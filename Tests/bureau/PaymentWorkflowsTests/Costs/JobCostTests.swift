@@ -74,7 +74,6 @@ import Testing
   func forwarding() async throws {
     let nation = try await nation(invoices: 1)
     let line = nation.router(of: "hainan").line
-    var contents: [Int] = []
     for numbers in [2...4, 5...16] {
       for number in numbers {
         let visit = Visit(number, isSettled: true)
@@ -83,9 +82,10 @@ import Testing
       line.requests.value = []
       try await nation.settle()
       #expect(nation["beijing"].names(in: "settlement").count == numbers.upperBound - 1)
-      contents.append(line.requests.value.count)
+      // Later requests only look for the acknowledgements, which come one by one here.
+      let paths = line.requests.value
+      #expect(try #require(paths.lastIndex(of: "/v1/transactions")) < 15, "\(paths)")
     }
-    #expect(contents[1] <= contents[0] + 3, "\(contents)")
   }
 
   enum Sign: CaseIterable { case lookAgain, pause, otherAnswer, ownWrite }
