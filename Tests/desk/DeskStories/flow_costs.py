@@ -1,4 +1,4 @@
-"""The requests that a nation's nodes answer for its flows. docs/performance.md has them."""
+"""The requests that a nation's nodes answer for its flows. Benchmarks/README.md has them."""
 
 import unittest
 
