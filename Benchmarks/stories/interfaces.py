@@ -5,6 +5,7 @@ import functools
 import io
 import itertools
 import json
+import os
 import pathlib
 import shutil
 import subprocess
@@ -117,7 +118,9 @@ class Client:
 @contextlib.contextmanager
 def started(words: Sequence[str | pathlib.Path]) -> Iterator[Client]:
     pipe = subprocess.PIPE
-    with subprocess.Popen(words, stdin=pipe, stdout=pipe, encoding="utf-8") as process:
+    # Printing a search would repeat its proof for each hit, which costs more than the search.
+    settings = os.environ | {"ONLY_ERRORS": "1"}
+    with subprocess.Popen(words, stdin=pipe, stdout=pipe, env=settings, text=True) as process:
         yield Client(process)
 
 

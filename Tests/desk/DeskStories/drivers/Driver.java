@@ -38,7 +38,9 @@ final class Driver {
     var driver = new Driver();
     for (var input = new Scanner(System.in); input.hasNextLine(); ) {
       driver.line = gson.fromJson(input.nextLine(), JsonArray.class);
-      System.out.println(gson.toJson(driver.call(verifier)));
+      Object result = driver.call(verifier);
+      boolean isShown = System.getenv("ONLY_ERRORS") == null || result instanceof String;
+      System.out.println(gson.toJson(isShown ? result : null));
     }
   }
 

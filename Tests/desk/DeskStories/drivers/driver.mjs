@@ -59,5 +59,6 @@ function plain(_, value) {
 }
 
 for await (const line of createInterface(process.stdin)) {
-  console.log(JSON.stringify(await call(...JSON.parse(line)).catch(named), plain));
+  const result = await call(...JSON.parse(line)).catch(named);
+  console.log(JSON.stringify(process.env.ONLY_ERRORS && typeof result !== 'string' ? null : result, plain));
 }

@@ -1,6 +1,7 @@
 """Calls the client as each line of the input says, and prints a line of JSON. Argument: GENESIS"""
 import itertools
 import json
+import os
 import pathlib
 import re
 import sys
@@ -47,4 +48,6 @@ for line in sys.stdin:
         result = "UNANSWERED"
     except ValueError:
         result = "MISUSED"
+    if "ONLY_ERRORS" in os.environ and not isinstance(result, str):
+        result = None
     print(json.dumps(result, default=lambda x: x.hex() if type(x) is bytes else vars(x)), flush=True)
