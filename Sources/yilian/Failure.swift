@@ -26,6 +26,7 @@ extension Failure {
     case let failure as Failure: self = failure
     case let fault as LedgerClientFault: self.init(fault)
     case let fault as ClientFault: self.init(LedgerClientFault.node(fault))
+    case LayoutFault.tooLarge: self = .refused("\(error)")
     case let fault as LayoutFault: self = .usage("\(fault)")
     case let fault as ModelFault: self = .refused("\(fault)")
     case let fault as CryptographyFault: self = .refused("\(fault)")

@@ -14,11 +14,18 @@ struct TrustedChains {
   private let paths: [String]
   private let chains: [(genesis: Genesis, verifier: LightVerifier)]
 
+  private static func document(at path: String) throws -> [UInt8] {
+    do {
+      return try Files.read(URL(filePath: path), atMost: Limits.genesisBytes)
+    } catch .tooLarge(_, let bytes, let limit) {
+      throw ModelFault.wire(.tooLarge(message: "Genesis", bytes: bytes, limit: limit))
+    }
+  }
+
   init(paths: [String], areLegacy: Bool) throws {
     self.paths = paths
     chains = try paths.map { path in
-      let genesis = try Genesis(
-        document: Files.read(URL(filePath: path), atMost: Limits.genesisBytes), admitsLegacy: true)
+      let genesis = try Genesis(document: Self.document(at: path), admitsLegacy: true)
       let verifier = areLegacy ? LightVerifier(legacy: genesis) : LightVerifier(genesis: genesis)
       guard let verifier else {
         throw Failure.usage("\(path) is of a later release: leave out --legacy")

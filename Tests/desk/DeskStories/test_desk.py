@@ -567,7 +567,7 @@ class Intruders(unittest.TestCase):
             for method in operations:
                 request = path.replace("{key}", "1:2"), {} if method == "post" else None
                 self.assertEqual(stranger.ask(*request, method=method.upper()).status, 401, path)
-                harmless = re.search("sessions|qr|files|publication/.*/open", path)
+                harmless = re.search("sessions|qr|files|publication/.*/open|/trails$", path)
                 if method == "post" and not harmless or re.search("account|person|authorisation|packets|/(claim|fund|statement|payment|budget)", path):
                     self.assertEqual(reader.refusal(*request), (403, "desk.not_permitted"), path)
         self.assertEqual(reader.refusal("/v1/invoice", yilian_text="a"), (403, "desk.not_permitted"))

@@ -20,8 +20,9 @@ struct EventStreamTests {
         if more.isEmpty { break }
         text += more
       }
-      // Each event is one chunk of the transfer encoding, so that its lines stay together.
-      return text.components(separatedBy: "\r\n").filter { $0.contains("data: ") }
+      // A chunk of the transfer encoding has whole events, so that their lines stay together.
+      let chunks = text.components(separatedBy: "\r\n").filter { $0.contains("data: ") }
+      return chunks.flatMap { $0.components(separatedBy: "\n\n").dropLast().map { $0 + "\n\n" } }
     }
   }
 

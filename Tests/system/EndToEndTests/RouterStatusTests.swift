@@ -36,8 +36,8 @@ struct RouterStatusTests {
   @Test("What a router could not read is a dash, never a zero")
   func unknown() throws {
     let router = try status(channels: #"{"channel": "ab", "why": "w"}"#)
-    #expect("\(router.rows)" == "[[r, c, up, ab, -, -, -, -, -]]")
-    #expect("\(try status(channels: "").rows)" == "[[r, c, up, -, -, -, -, -, -]]")
+    #expect("\(router.rows)" == "[[r, c, up, ab, -, -, -, -, -, -]]")
+    #expect("\(try status(channels: "").rows)" == "[[r, c, up, -, -, -, -, -, -, -]]")
   }
 
   @Test("What a router does not know is absent from its JSON document")

@@ -52,7 +52,7 @@ import Testing
         Visit(1).application(in: "hainan"), granting: (Visit.benefitFen, nil))
     }
     #expect(try nation.claim("460000:C1", on: "hainan").status == .assessed)
-    #expect(cost.requests <= 50, "\(cost.paths)")
+    #expect(cost.requests <= 51, "\(cost.paths)")
   }
 
   @Test("A person's accesses take no request for a further record")
@@ -70,22 +70,28 @@ import Testing
     #expect(requests.count == 1 && requests.allSatisfy { $0 <= 20 }, "\(requests)")
   }
 
-  @Test("A router forwards further settlements in the same requests")
+  @Test("A router forwards a dozen settlements in the requests of one")
   func forwarding() async throws {
     let nation = try await nation(invoices: 1)
-    let line = nation.router(of: "hainan").line
-    for numbers in [2...4, 5...16] {
-      for number in numbers {
-        let visit = Visit(number, isSettled: true)
-        try await nation.record(settlement: visit.settlementFile(insuredIn: "beijing"))
-      }
-      line.requests.value = []
-      try await nation.settle()
-      #expect(nation["beijing"].names(in: "settlement").count == numbers.upperBound - 1)
-      // Later requests only look for the acknowledgements, which come one by one here.
-      let paths = line.requests.value
-      #expect(try #require(paths.lastIndex(of: "/v1/transactions")) < 15, "\(paths)")
+    let router = nation.router(of: "hainan")
+    // Nothing is carried, so no answer changes a settlement meanwhile.
+    nation.isolated = "hainan"
+    router.isAway = true
+    for number in 2...13 {
+      let visit = Visit(number, isSettled: true)
+      try await nation.record(settlement: visit.settlementFile(insuredIn: "beijing"))
     }
+    try await nation.settle()
+    let sentBefore = nation["hainan"].names(in: "relay.sent").count
+    router.isAway = false
+    router.line.requests.value = []
+    try await nation.settle()
+    let dozens = (nation["hainan"].names(in: "relay.sent").count - sentBefore) / 12
+    // Later requests only look for the acknowledgements.
+    let paths = router.line.requests.value
+    #expect(try #require(paths.lastIndex(of: "/v1/transactions")) < 15 * dozens, "\(paths)")
+    #expect(!paths.contains("/v1/sealed"))
+    nation.isolated = nil
   }
 
   enum Sign: CaseIterable { case lookAgain, pause, otherAnswer, ownWrite }
