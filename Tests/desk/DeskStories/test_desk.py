@@ -14,6 +14,7 @@ import secrets
 import select
 import signal
 import sqlite3
+import subprocess
 import threading
 import time
 import unittest
@@ -22,7 +23,7 @@ import zipfile
 
 from providers import SMS, Provider, police, register_police
 from waiting import eventually
-from world import FIXTURES, Desk, World, postgresql, run
+from world import FIXTURES, PROGRAMS, Desk, World, postgresql, run
 
 INVOICE = (FIXTURES / "invoices/0011-blue-46060225-7766385917.xml").read_bytes()
 PATIENT = re.search(rb">(\d{17}[\dX])</PayerPartyCode", INVOICE)[1].decode()
@@ -653,6 +654,13 @@ class Intruders(unittest.TestCase):
             self.assertEqual(insurance.refusal("/v1/archive" + path, body), (422, "record.unusable_file"))
         self.assertEqual(insurance.ask("/static/../desk.json").status, 404)
         self.assertEqual(list((insurance.home / "incoming").iterdir()), [])
+
+    def test_an_export_on_standard_output_has_nothing_behind_it(self):
+        command = "audit incident --from 2025-01-01 --summary stolen --out /dev/stdout --dir".split()
+        done = subprocess.run([PROGRAMS / "yilian", *command, world.folder], capture_output=True, check=True)
+        file = world.folder.with_name("piped.audit")
+        file.write_bytes(done.stdout)
+        self.assertIn("PROVEN", run("yilian", "audit", "verify", file, "--genesis", world.folder / "genesis.json"))
 
     def test_only_the_files_of_this_build_are_cached(self):
         page = insurance.ask("/")

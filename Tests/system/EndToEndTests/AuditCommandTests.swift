@@ -135,11 +135,6 @@ extension EndToEnd {
       #expect(!lines.contains { $0.hasPrefix("finance") }, "\(lines)")
       #expect(findings["incident"]["persons"].number == 1)
       #expect(findings["kinds"][0]["counts"]["read"].number == 1)
-
-      // The findings would make an export malformed that goes to the same stream.
-      let piped = try await done(
-        "audit", "incident", "--from", start, "--summary", "stolen", "--out", "/dev/stdout")
-      #expect(piped.output.contains("stolen") && !piped.output.contains("PROVEN"))
     }
 
     @Test("Nobody exports what they may not see, or about a member who does not exist")

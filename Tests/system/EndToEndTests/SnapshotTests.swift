@@ -130,7 +130,7 @@ extension EndToEnd {
         try await network.yilian(
           "invoice", "show", code, number, "--as", "finance", "--original", original.path)
         #expect(try Files.read(original) == Samples.bytes("0000"))
-        let trail = try await network.yilian("invoice", "trail", code, number)
+        let trail = try await network.yilian("invoice", "trail", code, number, "--events")
         #expect(trail.output.contains("putBlue"), "\(trail)")
       }
     }

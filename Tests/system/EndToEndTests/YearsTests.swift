@@ -142,7 +142,7 @@ extension EndToEnd {
         }
         #expect(try await network.status(3).heldFrom == 1)
         let trail = try await Programs.yilian(
-          "invoice", "trail", code, number, "--node", network.urls[3], "--genesis",
+          "invoice", "trail", code, number, "--events", "--node", network.urls[3], "--genesis",
           network.folder.genesis.path, "--key", network.folder.key(of: "finance").path,
           "--passphrase-file", network.folder.passphrase.path)
         #expect(trail.output.contains("putBlue"), "\(trail)")
