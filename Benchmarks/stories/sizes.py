@@ -8,6 +8,7 @@ import contextlib
 import pathlib
 import re
 import subprocess
+import sys
 import time
 
 import visits
@@ -76,7 +77,11 @@ def archive(meter: Meter, store: Store) -> dict[str, int]:
     restart(nation)
     wait(lambda: gauge(meter, "hainan", "yilian_archived_height") >= height, 1)
     # The node frees the archived blocks' space afterwards, and a stop would end that work.
-    wait(lambda: size(home / "data") < 0.9 * before, 1)
+    end = time.monotonic() + 300
+    while size(home / "data") > 0.9 * before:
+        if time.monotonic() > end:
+            sys.exit("the node has freed no space, as its ledger is too small: give more visits")
+        time.sleep(1)
     last = None
     while last != (last := size(home / "data") >> 20):
         time.sleep(5)
