@@ -25,7 +25,7 @@ extension FieldCounts {
       4: FieldCounts(most: [1: AuditLimits.records, 2: AuditLimits.lists, 3: AuditLimits.lists]),
       8: FieldCounts(most: [1: 64, 2: AuditLimits.logRecords, 4: AuditLimits.logRecords]),
     ])
-  /// Of an `AuditPortion`.
+  /// The counts of an `AuditPortion`.
   static let portion = FieldCounts(
     most: [1: AuditLimits.logRecords, 2: AuditLimits.logRecords, 3: AuditLimits.logRecords])
   /// Of a `WireHeaderProof`.

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Reads the fields of an export's file one at a time, so that the file need not fit into memory.
 struct ExportReader {
-  /// Of a length below the limit.
+  /// The bytes of a length below the limit.
   private static let lengthBytesMax: Int = 5
 
   private let next: () throws -> [UInt8]

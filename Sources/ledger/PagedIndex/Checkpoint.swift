@@ -106,7 +106,7 @@ package enum Checkpoint {
 /// The place behind a part of a checkpoint.
 struct CheckpointEnd {
   var offset: Int = 0
-  /// Of all bytes before the offset.
+  /// The checksum of all bytes before the offset.
   var checksum: UInt32 = 0
   /// The last four bytes.
   var seal: UInt32 = 0

@@ -11,7 +11,7 @@ final class ExportSource {
 
   let genesis: Genesis
   private let begin: () throws -> Pieces
-  /// Of the pieces of the first reading.
+  /// The digests of the first reading's pieces.
   private var digests: [Digest] = []
 
   init(genesis: Genesis, begin: @escaping () throws -> Pieces) {
