@@ -119,8 +119,8 @@ public struct AuditExporter {
   private mutating func collectPeriod(_ portionRecords: Int, _ spill: ([UInt8]) throws -> Void)
     async throws -> [AuditEntry]
   {
-    let positions = try await positionsOfPeriod()
-    let first = try await logRecord(at: positions.lowerBound)
+    let positions = try await evidence.positions(ofPeriod: body.scope, in: source)
+    let first = try await evidence.logRecord(at: positions.lowerBound, in: source)
     body.log.peaks = first.frontier.peaks.map(\.bytes.data)
     var timeline = Timeline(from: positions.lowerBound)
     var records: [LogRecord] = []
@@ -177,62 +177,6 @@ public struct AuditExporter {
     let headers = proofs.map(\.encoded.data)
     let entries = try timeline.entries(of: facts, headers: headers, by: evidence)
     return (entries.filter(body.scope.includes), headers)
-  }
-
-  private mutating func positionsOfPeriod() async throws -> ClosedRange<UInt64> {
-    let scope = body.scope
-    let start = try await firstPosition { !scope.isBeforePeriod($0) }
-    let first = try await dated(atOrBefore: max(start, 1) - 1).position
-    let last = min(try await firstPosition(where: scope.isAfterPeriod), evidence.logSize - 1)
-    guard first <= last else { throw AuditFault.brokenLog }
-    return first...last
-  }
-
-  /// The position from which on the times of all records meet a condition; the log's size if the
-  /// newest does not.
-  ///
-  /// It searches backwards in growing steps, because a node may not hold the oldest records.
-  /// Those count as too early: the record before a period is proven afterwards.
-  private mutating func firstPosition(where holds: (UInt64) -> Bool) async throws -> UInt64 {
-    var (low, high, step) = (UInt64(0), evidence.logSize, UInt64(1))
-    while low < high {
-      let probe = high - min(step, (high - low + 1) / 2)
-      let timeMs: UInt64? = try await unlessLost { try await time(at: probe) }
-      if let timeMs, holds(timeMs) {
-        (high, step) = (probe, min(2 * step, evidence.logSize))
-      } else {
-        low = probe + 1
-      }
-    }
-    return high
-  }
-
-  private mutating func time(at position: UInt64) async throws -> UInt64 {
-    switch try await dated(atOrBefore: position).fact {
-    case .event(let event): event.timeMs
-    case .receipt(let receipt):
-      try evidence.header(await source.proveHeaders(at: [receipt.height])[0]).timeMs
-    }
-  }
-
-  /// The record at a position; for a predecessor's receipt, which has no header, the event before.
-  private mutating func dated(
-    atOrBefore position: UInt64
-  ) async throws -> (position: UInt64, fact: AuditEntry.Fact) {
-    var position = position
-    while true {
-      let fact = try await logRecord(at: position).fact
-      guard case .receipt(let receipt) = fact, receipt.height == 0, position > receipt.callIndex
-      else { return (position, fact) }
-      position -= UInt64(receipt.callIndex) + 1
-    }
-  }
-
-  private mutating func logRecord(at position: UInt64) async throws -> ProvenLogRecord {
-    let bundle = try await source.proveLogRecord(at: position)
-    let record = try evidence.logRecord(bundle)
-    guard record.frontier.size == position else { throw AuditFault.brokenLog }
-    return record
   }
 }
 

@@ -11,6 +11,8 @@ public protocol AuditSource {
   func proveTrails(of assets: [AssetID]) async throws -> [WireProofBundle]
   /// One record of the operation log.
   func proveLogRecord(at position: UInt64) async throws -> WireProofBundle
+  /// Several records of the operation log, without those that a node does not hold.
+  func proveHeldLogRecords(at positions: [UInt64]) async throws -> [WireProofBundle]
   /// The headers of some blocks.
   func proveHeaders(at heights: [UInt64]) async throws -> [WireHeaderProof]
   /// Consecutive records of the operation log, without proofs, and one at a time.
@@ -27,9 +29,13 @@ extension RemoteLedger: AuditSource {
   }
 
   public func proveLogRecord(at position: UInt64) async throws -> WireProofBundle {
-    try await asking { () async throws(ClientFault) in
-      try await connection.logRecord(at: position)
-    }
+    try await logRecord(at: position).bundle
+  }
+
+  public func proveHeldLogRecords(at positions: [UInt64]) async throws -> [WireProofBundle] {
+    try await each(of: positions) { ledger, position in
+      try await unlessLost { try await ledger.proveLogRecord(at: position) }
+    }.compactMap(\.self)
   }
 
   public func proveHeaders(at heights: [UInt64]) async throws -> [WireHeaderProof] {

@@ -104,11 +104,7 @@ extension WireChainRecord {
 extension RemoteLedger {
   /// The receipt at a position of the operation log, proven.
   public func receipt(at position: UInt64) async throws(LedgerClientFault) -> Receipt {
-    let start = queryStart
-    var bundle = try await asking { () async throws(ClientFault) in
-      try await prover.logRecord(at: position)
-    }
-    let facts = try checked(&bundle, since: start).facts
+    let facts = try await logRecord(at: position).facts
     guard case .receipt(let receipt, position)? = facts.first else {
       throw .notProven(
         .otherAnswer(expected: "receipt at \(position)", found: "something else"))

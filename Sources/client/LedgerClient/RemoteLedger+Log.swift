@@ -1,18 +1,26 @@
 public import LedgerModel
-internal import LightVerifier
+package import LightVerifier
 public import Wire
 
 extension RemoteLedger {
-  /// The event at a position of the operation log, with its proof.
-  /// - Throws: `notProven` if the node shows a receipt, or another position.
-  public func event(
-    at position: UInt64
-  ) async throws(LedgerClientFault) -> (event: AssetEvent, bundle: WireProofBundle) {
+  /// A node's proven answer about a position of the operation log. The caller checks the position.
+  package func logRecord(at position: UInt64) async throws(LedgerClientFault)
+    -> (facts: [ProvenFact], bundle: WireProofBundle)
+  {
     let start = queryStart
     var bundle = try await asking { () async throws(ClientFault) in
       try await prover.logRecord(at: position)
     }
     let facts = try checked(&bundle, since: start).facts
+    return (facts, bundle)
+  }
+
+  /// The event at a position of the operation log, with its proof.
+  /// - Throws: `notProven` if the node shows a receipt, or another position.
+  public func event(
+    at position: UInt64
+  ) async throws(LedgerClientFault) -> (event: AssetEvent, bundle: WireProofBundle) {
+    let (facts, bundle) = try await logRecord(at: position)
     guard facts.count == 1, case .event(let event, position) = facts[0] else {
       throw .notProven(.otherAnswer(expected: "event \(position)", found: "something else"))
     }

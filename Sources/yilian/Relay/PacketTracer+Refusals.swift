@@ -41,9 +41,11 @@ extension AskedFacts {
     var found: [PacketTrace.Refused] = []
     // Not every member who may see a packet may follow the log.
     let positions = try await unlessRefused { [last] in try await candidates(until: last) } ?? []
-    for position in positions.suffix(Self.shownMax).reversed() {
-      let receipt = try await ledger.receipt(at: position)
-      guard try await ledger.provenHeader(at: receipt.height).timeMs >= timeMs else { break }
+    let newest = try await ledger.each(of: positions.suffix(Self.shownMax).reversed()) {
+      let receipt = try await $0.receipt(at: $1)
+      return (receipt: receipt, timeMs: try await $0.provenHeader(at: receipt.height).timeMs)
+    }
+    for (receipt, _) in newest.prefix(while: { $0.timeMs >= timeMs }) {
       let outcome = ReceiptOutcome(receipt)
       if let index = found.firstIndex(where: {
         $0.sentence == outcome.sentence && $0.by == receipt.member && $0.method == receipt.method

@@ -22,6 +22,8 @@ final class AuditedChain: AuditSource {
   /// Records before this position are refused, as by a node that began with a snapshot.
   var heldFrom: UInt64 = 0
   var portionRecords = 8_192
+  /// The round trips for records of the log and for headers.
+  var logRequests = 0
   private var uses = 0
 
   var genesis: Genesis { chain.world.genesis }
@@ -169,6 +171,7 @@ final class AuditedChain: AuditSource {
   func proveTrails(of assets: [AssetID]) throws -> [WireProofBundle] { try assets.map(proveTrail) }
 
   func proveLogRecord(at position: UInt64) throws -> WireProofBundle {
+    logRequests += 1
     guard position >= heldFrom else {
       let report = ProblemReport(
         code: "ledger.not_held", status: 503, field: "request", value: "", remedy: "",
@@ -178,8 +181,15 @@ final class AuditedChain: AuditSource {
     return try bundle { [try ledger.proveRecord(at: position, at: $0)] }
   }
 
+  func proveHeldLogRecords(at positions: [UInt64]) throws -> [WireProofBundle] {
+    let before = logRequests
+    defer { logRequests = before + 1 }
+    return try positions.filter { $0 >= heldFrom }.map(proveLogRecord)
+  }
+
   func proveHeaders(at heights: [UInt64]) throws -> [WireHeaderProof] {
-    try heights.map { height in
+    if !heights.isEmpty { logRequests += 1 }
+    return try heights.map { height in
       try .with { $0.headers = try ledger.headers(from: height, limit: 1).map(\.wire) }
     }
   }

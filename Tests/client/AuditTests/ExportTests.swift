@@ -49,6 +49,17 @@ import Wire
     #expect(all.entries.first?.position == 0 && all.lines.suffix(10) == Self.wholeStory[...])
   }
 
+  @Test("A period among a thousand records is found in few round trips")
+  func search() async throws {
+    let story = try AuditedChain()
+    for block in 1...40 { try story.run((1...10).map { story.put("\(block)-\($0)", of: 1) }) }
+    try story.settle()
+    let findings = try story.verify(await story.export(story.period(7..<9)))
+    #expect(findings.header.executed.logSize > 1_000)
+    #expect(findings.lines.count { $0.contains(" put ") } == 20)
+    #expect(story.logRequests <= 16)
+  }
+
   @Test("A node without the oldest records exports a later period whole, and no earlier one")
   func withoutHistory() async throws {
     let story = try AuditedChain.story()

@@ -10,7 +10,7 @@ internal import Wire
 /// The claims whose policies, catalogues or codes have changed for their days of care,
 /// after their assessment (P9). A batch's last review calculates them again.
 package struct BackdatedClaims {
-  private struct Claim {
+  private struct Claim: Sendable {
     let name: String
     let state: ClaimState
     let stored: ClaimCalculation
@@ -40,31 +40,39 @@ package struct BackdatedClaims {
     let names = Set(granted.flatMap(\.value.calculation.publications)).sorted()
     let backdated = try await session.ledger
       .read(PublicationState.self, names.map(Publications.asset)).filter { $1.backdatedMs > 0 }
-    var height = UInt64.max
-    for (value, claim) in granted where !backdated.isEmpty {
+    guard !backdated.isEmpty else { return }
+    let assessments = try await session.ledger.each(of: granted) { ledger, one -> AssetEvent? in
       // A handler may state a later day, but no claim is assessed before its own year (CL20).
-      let stored = value.calculation
+      let publications = one.value.calculation.publications
       guard
-        let newestMs = backdated.filter({ stored.publications.contains($0.name) })
+        let newestMs = backdated.filter({ publications.contains($0.name) })
           .map(\.value.backdatedMs).max(),
-        claim.facts.day.year <= CalendarDate(atMs: newestMs).year,
-        let assessed = try await session.ledger.events(of: value.asset, since: 0)
+        one.claim.facts.day.year <= CalendarDate(atMs: newestMs).year,
+        let assessed = try await ledger.events(of: one.value.asset, since: 0)
           .last(where: { $0.operation == "assess" }), assessed.timeMs <= newestMs
-      else { continue }
+      else { return nil }
+      return assessed
+    }
+    var height = UInt64.max
+    for case ((let value, let claim), let assessed?) in zip(granted, assessments) {
+      let stored = value.calculation
       // An event of an earlier chain may have that chain's height.
       height = min(height, assessed.origin == nil ? assessed.height : 0)
       claims.append(
         Claim(name: value.asset.key, state: claim, stored: stored, assessedMs: assessed.timeMs))
     }
-    for (name, _) in backdated where !claims.isEmpty {
-      try await addChanges(of: name, since: height)
-    }
+    guard !claims.isEmpty else { return }
+    try await addChanges(of: backdated.map(\.name), since: height)
     claims.removeAll(where: \.changes.isEmpty)
   }
 
-  private mutating func addChanges(of name: String, since height: UInt64) async throws {
-    for event in try await session.ledger.events(of: Publications.asset(name), since: height) {
-      let day = try await session.ledger.firstDay(changedBy: event)
+  private mutating func addChanges(of names: [String], since height: UInt64) async throws {
+    let events = try await session.ledger.each(of: names) {
+      try await $0.events(of: Publications.asset($1), since: height)
+    }.flatMap(\.self)
+    let days = try await session.ledger.each(of: events) { try await $0.firstDay(changedBy: $1) }
+    for (event, day) in zip(events, days) {
+      let name = event.asset.key
       for (index, claim) in claims.enumerated()
       where day != 0 && claim.assessedMs <= event.timeMs && claim.stored.publications.contains(name)
         && claim.stored.bills.contains(where: { day <= $0.careDate })
@@ -83,30 +91,39 @@ package struct BackdatedClaims {
   /// Refuses claims that are due less, or have no amount any more. One that is due more is paid,
   /// and then corrected.
   package func checkAmounts(by person: String?) async throws {
-    var stopped: [String] = []
-    for claim in claims where stopped.count < Self.namedMax {
-      var assessing = AssessClaim(repeating: claim.stored, of: claim.name)
-      if claim.changedCatalogue != nil {
-        try await session.letOpen(&assessing, claim.state, claim.stored, by: person)
-      }
-      let result: AssessedClaim
-      do { result = try await assessing.calculate(claim.state.facts, in: session) } catch {
-        guard error.stopsCalculation else { throw error }
-        stopped.append("\(claim.name) (\(error))")
-        continue
-      }
-      guard !result.isUnopened else {
-        let invoices = claim.stored.bills.map(\.invoice).joined(separator: " ")
-        throw LedgerClientFault(BenefitCause.notOpened, claim.name, invoices)
-      }
-      let old = claim.state.coveredFen
-      let new = result.coveredFen
-      if new < old {
-        stopped.append("\(claim.name) (\(Fen(rawValue: old)) → \(Fen(rawValue: new)))")
-      }
+    var stopped = try await session.each(of: claims.filter { $0.changedCatalogue == nil }) {
+      try await Self.stop(of: $1, by: person, in: $0)
+    }.compactMap(\.self)
+    // Each of these opens its invoices under a ground of its own, which is a transaction.
+    for claim in claims where claim.changedCatalogue != nil && stopped.count < Self.namedMax {
+      if let stop = try await Self.stop(of: claim, by: person, in: session) { stopped.append(stop) }
     }
     guard !stopped.isEmpty else { return }
-    throw LedgerClientFault(BenefitCause.dueLess, "claims", stopped.joined(separator: " "))
+    let named = stopped.prefix(Self.namedMax).joined(separator: " ")
+    throw LedgerClientFault(BenefitCause.dueLess, "claims", named)
+  }
+
+  /// Calculates a claim again.
+  /// - Returns: The claim's name with the cause, if it must not be paid.
+  private static func stop(of claim: Claim, by person: String?, in session: Session) async throws
+    -> String?
+  {
+    var assessing = AssessClaim(repeating: claim.stored, of: claim.name)
+    if claim.changedCatalogue != nil {
+      try await session.letOpen(&assessing, claim.state, claim.stored, by: person)
+    }
+    let result: AssessedClaim
+    do { result = try await assessing.calculate(claim.state.facts, in: session) } catch {
+      guard error.stopsCalculation else { throw error }
+      return "\(claim.name) (\(error))"
+    }
+    guard !result.isUnopened else {
+      let invoices = claim.stored.bills.map(\.invoice).joined(separator: " ")
+      throw LedgerClientFault(BenefitCause.notOpened, claim.name, invoices)
+    }
+    let old = claim.state.coveredFen
+    let new = result.coveredFen
+    return new < old ? "\(claim.name) (\(Fen(rawValue: old)) → \(Fen(rawValue: new)))" : nil
   }
 
   /// Refuses a batch whose last review could not know of a change. A treasurer opens no invoices.

@@ -58,11 +58,11 @@ struct BilledInvoices: Sendable {
       let use = try await opening(assets)
       var opened: [InvoiceFiles] = []
       try await session.invoiceFiles(of: assets, under: use) { opened.append($1) }
+      let typed = zip(part, opened).filter { index, _ in bills[index].invoice.hasTyped }
+        .map { (asset: bills[$0].invoice.asset, file: $1.original) }
+      _ = try await session.each(of: typed) { try await $0.check(typed: $1.file, of: $1.asset) }
       for (index, sealed) in zip(part, opened) {
         let asset = bills[index].invoice.asset
-        if bills[index].invoice.hasTyped {
-          try await session.check(typed: sealed.original, of: asset)
-        }
         let read = await onThread {
           Result {
             (

@@ -34,27 +34,27 @@ extension Session {
     let standing = try await ledger.standing()
     let colleagues = Set(
       try await ledger.members().filter { $0.organisation == member.organisation }.map(\.id))
-    var waiting: [WaitingStep] = []
-    var trailsRead = 0
-    for value in try await visible(assets).values {
-      var steps = try await steps(waitingIn: value, for: member, standing)
-      if steps.isEmpty, member.roles.contains(AccountContract.reviewer),
-        trailsRead < Self.trailsOfEntriesMax,
-        value.asset.namespace == Accounts.name,
-        let entry = AccountState(stored: value.value)?.standings.last(where: \.kind.choosesRow)
-      {
-        trailsRead += 1
-        let events = try await ledger.trail(of: value.asset).fact?.events ?? []
-        if Standings(trails: [events]).hasEntryOfOneAuthor {
-          steps = [WaitingStep("confirmStanding", value.asset, by: entry.by)]
-        }
+    let values = try await visible(assets).values
+    var steps = try await each(of: values) {
+      try await $0.steps(waitingIn: $1, for: member, standing)
+    }
+    if member.roles.contains(AccountContract.reviewer) {
+      let accounts = values.indices.filter { steps[$0].isEmpty && values[$0].choosingEntry != nil }
+        .prefix(Self.trailsOfEntriesMax)
+      let trails = try await ledger.each(of: accounts.map { values[$0].asset }) {
+        try await $0.trail(of: $1).fact?.events ?? []
       }
-      // Only the bank completes another organisation's step.
-      waiting += steps.filter {
-        $0.by != member.id && ($0.step == "correct" || colleagues.contains($0.by))
+      for (index, events) in zip(accounts, trails) {
+        guard Standings(trails: [events]).hasEntryOfOneAuthor,
+          let entry = values[index].choosingEntry
+        else { continue }
+        steps[index] = [WaitingStep("confirmStanding", values[index].asset, by: entry.by)]
       }
     }
-    return waiting
+    // Only the bank completes another organisation's step.
+    return steps.joined().filter {
+      $0.by != member.id && ($0.step == "correct" || colleagues.contains($0.by))
+    }
   }
 
   private func steps(waitingIn value: ProvenValue, for member: Member, _ standing: Standing)
@@ -110,6 +110,14 @@ extension Session {
       try await values(FundState.self, of: [batch])[batch]?.makers.isEmpty == true
     else { return [] }
     return [WaitingStep("override", batch, by: payment.overrideBy + payment.overrideReviewer)]
+  }
+}
+
+extension ProvenValue {
+  /// An account's last entry that chooses a policy's row.
+  fileprivate var choosingEntry: AccountStanding? {
+    guard asset.namespace == Accounts.name else { return nil }
+    return AccountState(stored: value)?.standings.last(where: \.kind.choosesRow)
   }
 }
 

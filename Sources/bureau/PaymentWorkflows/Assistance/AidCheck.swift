@@ -145,12 +145,12 @@ package struct AidCheck: Sendable {
   /// The accounts to compare, each with further tags of its person. A person who has none is named
   /// by their tag.
   private func accounts(ofEverybody: Bool) async throws -> [String: [String]] {
-    var names: [String: [String]] = [:]
-    for person in persons {
+    let named = try await session.each(of: persons) { session, person in
       let name = try await session.account(of: .person(person))
-      if !ofEverybody { _ = try await ledger.existingRecord(Accounts.asset(name)) }
-      names[name] = try await session.tags(of: .person(person)).map(\.hex)
+      if !ofEverybody { _ = try await session.ledger.existingRecord(Accounts.asset(name)) }
+      return (name, try await session.tags(of: .person(person)).map(\.hex))
     }
+    var names: [String: [String]] = Dictionary(named) { $1 }
     guard persons.isEmpty else { return names }
     let kinds = ofEverybody ? [Settlements.name, Claims.name] : []
     let lists = kinds.map { Records.list(of: $0, tag: [], year: 0).namespace }

@@ -45,17 +45,19 @@ extension Session {
     _ statements: [(name: String, facts: StatementFacts)], updates: Bool, by person: String
   ) async throws -> Plan {
     var plans: [(plan: Plan, isKnown: Bool)] = []
-    let allStored = try await ledger.each(of: statements.map(\.name)) {
-      try await $0.record(Statements.asset($1)).record as? StatementState
-    }
-    for ((name, facts), stored) in zip(statements, allStored) {
-      let known = stored?.isAnnulled == true ? nil : stored
+    let prepared = try await ledger.each(of: statements) { ledger, statement in
       var call = StatementIssue()
-      call.draft.name = name
+      call.draft.name = statement.name
       call.draft.operator = person
-      call.facts = facts
+      call.facts = statement.facts
+      let stored = try await ledger.record(Statements.asset(statement.name)).record
       try await call.nameArchives(on: ledger)
-      if facts.date == 0 { call.facts.date = known?.facts.date ?? today.number }
+      return (call, stored as? StatementState)
+    }
+    for (var call, stored) in prepared {
+      let name = call.draft.name
+      let known = stored?.isAnnulled == true ? nil : stored
+      if call.facts.date == 0 { call.facts.date = known?.facts.date ?? today.number }
       let isSame = known?.facts == call.facts
       let isUpdate = updates && known != nil && (!isSame || known?.status == .disputed)
       if isUpdate, known?.isDerived == true {

@@ -27,10 +27,12 @@ extension Desk {
     for name in names {
       if isRestored { try await flows.follow(Job(.askBank, [Funds.asset(name)])) }
       times[name] = findings.withLock { $0.orderedMs[name] }
-      guard times[name] == nil else { continue }
-      let events = try await ledger.trail(of: Funds.asset(name)).fact?.events
-      times[name] = events?.last { $0.operation == "order" }?.timeMs
     }
+    let new = names.filter { times[$0] == nil }
+    let orders = try await ledger.each(of: new) {
+      try await $0.trail(of: Funds.asset($1)).fact?.events.last { $0.operation == "order" }
+    }
+    for (name, order) in zip(new, orders) { times[name] = order?.timeMs }
     findings.withLock { [times] in $0.orderedMs = times }
     if isRestored { try await state.write { try $0.releaseOrders() } }
     return true
