@@ -9,7 +9,11 @@ public import Wire
 extension RemoteLedger {
   /// The member of this id, proven.
   public func member(_ id: String) async throws(LedgerClientFault) -> Member {
-    try member(id, in: await registered(Member.asset(id)).fact)
+    guard case .answers? = memory?.witness else {
+      return try member(id, in: await registered(Member.asset(id)).fact)
+    }
+    // Most jobs begin with their member, and ask for the standing next.
+    return try member(id, in: await registeredValues(of: [Member.asset(id)] + Standing.assets)[0])
   }
 
   private func member(_ id: String, in value: ProvenValue?) throws(LedgerClientFault) -> Member {

@@ -40,7 +40,8 @@ extension AskedFacts {
     if end == nil { last = try await ledger.newestHeader()?.executed.logSize ?? 0 }
     var found: [PacketTrace.Refused] = []
     // Not every member who may see a packet may follow the log.
-    let positions = try await unlessRefused { [last] in try await candidates(until: last) } ?? []
+    let positions =
+      try await unlessRefused { [last] in try await candidates(until: last, since: timeMs) } ?? []
     let newest = try await ledger.each(of: positions.suffix(Self.shownMax).reversed()) {
       let receipt = try await $0.receipt(at: $1)
       return (receipt: receipt, timeMs: try await $0.provenHeader(at: receipt.height).timeMs)
@@ -61,18 +62,32 @@ extension AskedFacts {
     return found.reversed()
   }
 
-  /// Where the node's feed, which is its word, has such receipts, the oldest first.
-  private func candidates(until end: UInt64) async throws -> [UInt64] {
+  /// Where the node's feed, which is its word, has such receipts, the oldest first. It reads
+  /// backwards in growing stretches, until one has an event from before the time.
+  private func candidates(until end: UInt64, since timeMs: UInt64) async throws -> [UInt64] {
     var positions: [UInt64] = []
-    guard end > 0 else { return [] }
-    for try await item in try await ledger.feed(from: end - min(end, Self.recordsMax)) {
-      if item.kind == .receipt, let receipt = try? Receipt(decoding: item.record.octets),
-        receipt.contract == RelayContract.name, !receipt.isDone
-      {
-        positions.append(item.position)
+    let oldest = end - min(end, Self.recordsMax)
+    var unread = oldest..<end
+    var length: Int = 256
+    while !unread.isEmpty {
+      let stretch = unread.suffix(length)
+      var isEarlyEnough = false
+      for try await item in try await ledger.feed(from: stretch.lowerBound) {
+        if item.kind == .receipt, let receipt = try? Receipt(decoding: item.record.octets),
+          receipt.contract == RelayContract.name, !receipt.isDone
+        {
+          positions.append(item.position)
+        } else if item.kind == .event, !isEarlyEnough,
+          let event = try? AssetEvent(decoding: item.record.octets)
+        {
+          isEarlyEnough = event.timeMs < timeMs
+        }
+        guard item.position + 1 < stretch.upperBound else { break }
       }
-      guard item.position + 1 < end else { break }
+      if isEarlyEnough { break }
+      unread = oldest..<stretch.lowerBound
+      length *= 8
     }
-    return positions
+    return positions.sorted()
   }
 }

@@ -41,10 +41,12 @@ package enum JSON: Hashable, Sendable {
     .object(first.fields.merging(second.fields) { $1 })
   }
 
-  package var encoded: [UInt8] {
+  package var encoded: [UInt8] { (try? Self.bytes(of: self)) ?? [] }
+
+  package static func bytes(of value: some Encodable) throws -> [UInt8] {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-    return Array((try? encoder.encode(self)) ?? Data())
+    return Array(try encoder.encode(value))
   }
 }
 

@@ -90,12 +90,15 @@ function showMenu(isOpen) {
   $('#more').setAttribute('aria-expanded', isOpen);
 }
 
+let isCounted = false;
+
 export function drawFrame() {
+  isCounted = false;
   const photograph = () => chooseFiles(findFile, { accept: 'image/*', capture: 'environment' });
   const onclick = () => showMenu(!document.body.classList.contains('menu'));
   function translate() {
     drawFrame();
-    redraw();
+    redraw().then(countAfterPage);
   }
   fill($('#frame'),
     h('header', button(t('跳到正文', 'Skip to the content'), () => $('main').focus(), { look: 'skip' }),
@@ -109,7 +112,6 @@ export function drawFrame() {
   drawTour();
   markPlace();
   drawPulse();
-  countTasks();
 }
 
 function drawUpgradeNotice() {
@@ -128,6 +130,9 @@ async function checkUpgrade() {
 }
 
 const countTasks = () => desk.unit || readTasks().catch(() => fill($('.count'), '?'));
+
+/** The count takes many searches, which would hold up the page's own. The to-do page counts too. */
+export const countAfterPage = () => isCounted || countTasks();
 
 function markPlace() {
   showMenu(false);
@@ -174,7 +179,10 @@ export function watchFrame() {
   addEventListener('arrival', markPlace);
   addEventListener('arrival', checkUpgrade);
   addEventListener('step', countTasks);
-  addEventListener('tasks', ({ detail }) => fill($('.count'), detail > 0 && detail));
+  addEventListener('tasks', ({ detail }) => {
+    isCounted = true;
+    fill($('.count'), detail > 0 && detail);
+  });
   addEventListener('beforeprint', () => fill($('header .printed'),
     joined([organisation(desk.organisation), h('bdi', desk.operator), time(Date.now())])));
   addEventListener('dragover', (event) => event.preventDefault());

@@ -3,7 +3,7 @@
 import { call, desk } from './api.js';
 import { $, fill, h } from './dom.js';
 import { domains } from './Domains/index.js';
-import { applyPreferences, drawFrame, watchFrame } from './frame.js';
+import { applyPreferences, countAfterPage, drawFrame, watchFrame } from './frame.js';
 import { listenToKeys } from './keys.js';
 import { blockPage } from './Pages/block.js';
 import { findPage } from './Pages/find.js';
@@ -62,6 +62,7 @@ async function enter() {
   listenToKeys();
   guardDialogs();
   await arrive();
+  countAfterPage();
 }
 
 /** No page works without the chain, but the desk still knows which nodes are silent. */

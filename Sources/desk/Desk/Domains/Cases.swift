@@ -46,7 +46,7 @@ extension Desk {
       let figures = try await offThePool {
         try await PublishedFigures(of: call.key, on: desk.ledger)
       }
-      return WebResponse(try JSON(encoding: figures))
+      return try WebResponse(encoding: figures)
     }
   }
 

@@ -33,7 +33,7 @@ extension Desk {
       to: call.text("phone"), number: call.text("person"), name: call.text("name"), showing: payee,
       for: consent)
     desk.logger.info("had a code sent", metadata: ["operator": "\(call.user.name)"])
-    return WebResponse(try JSON(encoding: sent))
+    return try WebResponse(encoding: sent)
   }
 
   private static let checkRoute: Route = Route(

@@ -156,7 +156,7 @@ extension Desk {
     }
     defer { monthProgress.withLock { $0[call.monthWork] = nil } }
     return try await readers.use(by: call.user) {
-      WebResponse(try JSON(encoding: await offThePool { try await work(month) }))
+      try WebResponse(encoding: await offThePool { try await work(month) })
     }
   }
 }

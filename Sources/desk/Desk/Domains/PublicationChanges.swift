@@ -26,7 +26,7 @@ extension Desk {
     try await desk.readers.use(by: call.user) {
       let rows = try await PublishedRows(
         of: call.key, code: call.query["code"]?.text, on: desk.ledger)
-      return WebResponse(try JSON(encoding: rows))
+      return try WebResponse(encoding: rows)
     }
   }
 

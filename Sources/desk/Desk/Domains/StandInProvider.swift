@@ -49,8 +49,8 @@ package struct StandInProvider: Service {
     do {
       return try await request.withBody(limit: Desk.evidenceBytes) { body in
         switch (request.method, request.path) {
-        case ("POST", "/v1/codes"): WebResponse(try JSON(encoding: sendCode(Self.read(body))))
-        case ("POST", "/v1/checks"): WebResponse(try JSON(encoding: check(Self.read(body))))
+        case ("POST", "/v1/codes"): try WebResponse(encoding: sendCode(Self.read(body)))
+        case ("POST", "/v1/checks"): try WebResponse(encoding: check(Self.read(body)))
         case ("GET", "/"), ("GET", "/healthz"):
           WebResponse(["provider": .text(name), "standIn": true, "notice": .text(Self.notice)])
         default:

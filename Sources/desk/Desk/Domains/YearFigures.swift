@@ -109,7 +109,7 @@ extension Desk {
       check.measure = measure
     }
     return try await readers.use(by: call.user) {
-      WebResponse(try JSON(encoding: await work(check)))
+      try WebResponse(encoding: await work(check))
     }
   }
 }

@@ -109,6 +109,10 @@ extension WebResponse {
     self.init(status: status, contentType: type, json.encoded + [0x0a])
   }
 
+  init(encoding value: some Encodable) throws {
+    self.init(status: 200, contentType: "application/json", try JSON.bytes(of: value) + [0x0a])
+  }
+
   /// - Parameter details: Further fields of the problem document (RFC 9457).
   init(problem: Problem, _ details: JSON = [:]) {
     self.init(status: problem.status, problem.json + details)
