@@ -9,7 +9,7 @@ public import Wire
 extension RemoteLedger {
   /// The member of this id, proven.
   public func member(_ id: String) async throws(LedgerClientFault) -> Member {
-    guard case .answers? = memory?.witness else {
+    guard isOfOneJob else {
       return try member(id, in: await registered(Member.asset(id)).fact)
     }
     // Most jobs begin with their member, and ask for the standing next.

@@ -18,6 +18,12 @@ package struct FollowedState: Sendable {
 }
 
 extension RemoteLedger {
+  /// The full queries that a job sends side by side.
+  private static let queriesAtOnce: Int = 4
+
+  /// Whether the client reads for one command or request.
+  var isOfOneJob: Bool { memory != nil && memory?.feed == nil }
+
   /// The same client for a member's followers: it reads each value once. Its answers are as new as
   /// the feed and its own submissions, so it is not for callers who know of a newer state.
   package func readingOnce(in member: MemberFeed) -> RemoteLedger {
@@ -146,15 +152,27 @@ extension RemoteLedger {
   /// The values of any number of assets, in order. Each that is not known is asked for once.
   func values(
     of assets: [AssetID], knowing known: [AssetID: ProvenValue?],
-    ask: ([AssetID]) async throws(LedgerClientFault) -> ProvenAnswers
+    ask: @escaping @Sendable ([AssetID]) async throws(LedgerClientFault) -> ProvenAnswers
   ) async throws(LedgerClientFault) -> [ProvenValue?] {
     var values = known
     var named = Set(known.keys)
     var missing = assets.filter { named.insert($0).inserted }[...]
+    // Somebody waits for a job. A task of a group has one query at a time.
+    let mostAtOnce = (isOfOneJob && group == nil ? Self.queriesAtOnce : 1) * Self.assetsAtOnce
     while !missing.isEmpty {
-      let answer = try await ask(Array(missing.prefix(Self.assetsAtOnce)))
-      for (asset, value) in zip(missing, answer.values) { values[asset] = .some(value) }
-      missing = missing.dropFirst(answer.values.count)
+      let round = Array(missing.prefix(mostAtOnce))
+      let queries = stride(from: 0, to: round.count, by: Self.assetsAtOnce).map {
+        Array(round[$0...].prefix(Self.assetsAtOnce))
+      }
+      let answers = try await each(of: queries) { (_, query) async throws(LedgerClientFault) in
+        try await ask(query)
+      }
+      for (query, answer) in zip(queries, answers) {
+        for (asset, value) in zip(query, answer.values) { values[asset] = .some(value) }
+      }
+      // A node ends an answer that would be too long.
+      let unanswered = round.filter { values.index(forKey: $0) == nil }
+      missing.replaceSubrange(missing.indices.prefix(round.count), with: unanswered)
     }
     return assets.map { values[$0] ?? nil }
   }

@@ -4,6 +4,7 @@ import LedgerModel
 import LightVerifier
 import TestSupport
 import Testing
+import Wire
 
 @testable import BureauStories
 @testable import ChainWorkflows
@@ -92,6 +93,21 @@ import Testing
     #expect(try #require(paths.lastIndex(of: "/v1/transactions")) < 15 * dozens, "\(paths)")
     #expect(!paths.contains("/v1/sealed"))
     nation.isolated = nil
+  }
+
+  @Test("A job gets thousands of values in order, and asks for each once", arguments: [false, true])
+  func manyValues(areCutShort: Bool) async throws {
+    let client = try await WatchedClient(of: nation(invoices: 2)["hainan"])
+    if areCutShort { client.lie.value = { $0.items = Array($0.items.prefix(500)) } }
+    var assets = (1...5_000).map { Claims.asset("460000:C\($0)") }
+    assets[1_023] = Visit(1).invoice
+    assets[4_999] = Visit(2).invoice
+    let cost = try await client.cost {
+      let values = try await job(of: "insurance", at: client).ledger.allValues(of: assets)
+      #expect(values.indices.filter { values[$0] != nil } == [1_023, 4_999])
+      #expect(values[4_999]?.asset == Visit(2).invoice)
+    }
+    #expect(areCutShort ? 10...12 ~= cost.requests : cost.requests == 5, "\(cost.paths)")
   }
 
   enum Sign: CaseIterable { case lookAgain, pause, otherAnswer, ownWrite }
