@@ -95,7 +95,8 @@ import Wire
     nation.isolated = nil
   }
 
-  @Test("A job gets thousands of values in order, and asks for each once", arguments: [false, true])
+  @Test(
+    "A job gets thousands of values in order, and asks for each once", arguments: [false, true])
   func manyValues(areCutShort: Bool) async throws {
     let client = try await WatchedClient(of: nation(invoices: 2)["hainan"])
     if areCutShort { client.lie.value = { $0.items = Array($0.items.prefix(500)) } }
