@@ -43,10 +43,13 @@ extension AskedFacts {
     let positions =
       try await unlessRefused { [last] in try await candidates(until: last, since: timeMs) } ?? []
     let newest = try await ledger.each(of: positions.suffix(Self.shownMax).reversed()) {
-      let receipt = try await $0.receipt(at: $1)
-      return (receipt: receipt, timeMs: try await $0.provenHeader(at: receipt.height).timeMs)
+      (ledger, position) -> Receipt? in
+      try await unlessLost {
+        let receipt = try await ledger.receipt(at: position)
+        return try await ledger.provenHeader(at: receipt.height).timeMs >= timeMs ? receipt : nil
+      }
     }
-    for (receipt, _) in newest.prefix(while: { $0.timeMs >= timeMs }) {
+    for case let receipt? in newest {
       let outcome = ReceiptOutcome(receipt)
       if let index = found.firstIndex(where: {
         $0.sentence == outcome.sentence && $0.by == receipt.member && $0.method == receipt.method
@@ -71,23 +74,26 @@ extension AskedFacts {
     var length: Int = 256
     while !unread.isEmpty {
       let stretch = unread.suffix(length)
+      var found: [UInt64] = []
       var isEarlyEnough = false
       for try await item in try await ledger.feed(from: stretch.lowerBound) {
         if item.kind == .receipt, let receipt = try? Receipt(decoding: item.record.octets),
           receipt.contract == RelayContract.name, !receipt.isDone
         {
-          positions.append(item.position)
-        } else if item.kind == .event, !isEarlyEnough,
-          let event = try? AssetEvent(decoding: item.record.octets)
+          found.append(item.position)
+        } else if item.kind == .event, let event = try? AssetEvent(decoding: item.record.octets),
+          event.timeMs < timeMs
         {
-          isEarlyEnough = event.timeMs < timeMs
+          found.removeAll()
+          isEarlyEnough = true
         }
         guard item.position + 1 < stretch.upperBound else { break }
       }
+      positions = found + positions
       if isEarlyEnough { break }
       unread = oldest..<stretch.lowerBound
       length *= 8
     }
-    return positions.sorted()
+    return positions
   }
 }

@@ -115,6 +115,7 @@ class Clerk:
         # A story gets the page's own instance of a module only from the folder of its build.
         self.page.add_init_script("""window.loadModule = (file) => import(
           document.querySelector('script[type=module]').src.match(/.*[0-9a-f]{16}./)[0] + file);""")
+        self.page.add_init_script("addEventListener('tasks', () => { window.isCounted = true; });")
         if os.environ.get("WORKBENCH_SOURCES"):
             self.page.route("**/static/**", from_sources)
         self.errors = []
@@ -142,6 +143,9 @@ class Clerk:
         self.fills(operator=operator, password=password or network.password(self.member))
         self.presses("登录|Log in")
         self.page.locator("main:not(.login) h1").wait_for()
+        # The count of to-dos follows the page, and its requests must not fall into the next step.
+        self.page.wait_for_function("""() => window.isCounted
+          || (document.querySelector('.count')?.textContent ?? '?') === '?'""")
         return self
 
     def fills(self, **fields):

@@ -79,6 +79,20 @@ class NetworkStories(Story):
         clerk.sees("This chain has no channel")
         self.assertEqual(asked - {"/v1/todos", "/v1/events"}, {"/v1/network", "/v1/channels"})
 
+    def test_to_dos_are_counted_once_and_after_the_page(self):
+        def requests(address):
+            clerk = self.clerk("finance")
+            paths = []
+            clerk.page.on("request", lambda one: paths.append(urlsplit(one.url).path))
+            clerk.logs_in(address)
+            return paths
+
+        self.assertEqual(requests("/").count("/v1/waiting"), 1)
+        paths = requests(f"/invoice/{INVOICE}")
+        self.assertEqual(paths.count("/v1/waiting"), 1)
+        earlier = paths[: paths.index("/v1/waiting")]
+        self.assertTrue(any(path.endswith("/trail") for path in earlier), paths)
+
     def test_a_step_that_must_wait_goes_on_only_with_a_tick_and_a_reason(self):
         clerk = self.clerk("finance", "zh", PHONE).logs_in("/rules")
         clerk.page.evaluate("""async () => {

@@ -205,6 +205,11 @@ extension TwoChains {
     receive.proof = try #require(bundle.items.first).value.encoded.data
     let early = try await call("receive", receive, as: "router", on: destination)
     #expect(!early.isDone)
+    // Other work follows, so that a trace finds the refusal only far back in the log.
+    let other = Transaction.Call(contract: GovernanceContract.name, method: "vote", arguments: [])
+    let others = try await destination.submit(
+      Array(repeating: other, count: 300), by: identity("router", on: destination))
+    #expect(others.count == 300)
     try await follow(source, bundle.header, on: destination)
     try await done(call("receive", receive, as: "router", on: destination))
   }
