@@ -45,7 +45,8 @@ class Month(Story):
             if isinstance(action, tuple):
                 clerk.fills(**dict([action]))
             elif isinstance(action, str):
-                scope = clerk.page if action == "报销单" else clerk.front
+                is_in_menu = action == "月结与清算"
+                scope = clerk.page.locator("nav.side") if is_in_menu else clerk.front
                 link = scope.get_by_role("link", name=action, exact=True)
                 target = link.or_(scope.get_by_role("button", name=action)).first
                 if isinstance(following, os.PathLike):
@@ -63,7 +64,7 @@ class Month(Story):
         self.addCleanup(office.stop)
         office.start()
         table = record_month()
-        month = ["报销单", "月结与清算", ("period", "202509"), "查看"]
+        month = ["月结与清算", ("period", "202509"), "查看"]
         payees = ["导入收款账户表", table, "确认"]
         self.works("admin", [*month, "一键月结", "确认", *payees])
         self.works("review-1", ["初审", *payees, f"初审通过 {CLAIMS} 张", "确认"])
