@@ -90,7 +90,8 @@ class Outages:
             return answer.status, json.load(answer)
 
     def prints(self):
-        return self.yilian(f"invoice trail {NAME} --json").count('"print"')
+        events = json.loads(self.yilian(f"invoice trail {NAME} --json"))["events"]
+        return sum(event["operation"] == "print" for event in events)
 
     def failing_each_call(self, line, count):
         failed = self.folder / "failed"
