@@ -29,6 +29,12 @@ struct RouterLineTests {
     try world.run(for: 200)
 
     #expect(try world.settle(within: 120_000), "\(world.standing)")
+    // Chance may give a chain no packet that it accepts, and the judge wants both directions.
+    if try world.chains.contains(where: { try $0.channel().sent == 0 }) {
+      world.sendPackets(for: 50, every: 4)
+      try world.run(for: 200)
+      #expect(try world.settle(within: 120_000), "\(world.standing)")
+    }
 
     try RouterWorldTests().check(world)
     for (id, router) in world.routers.enumerated() {

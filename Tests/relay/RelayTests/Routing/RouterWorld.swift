@@ -131,11 +131,9 @@ extension RouterWorld {
 
   /// Lets packets be sent at random for so long.
   func sendPackets(for ms: UInt64, every interval: UInt64) {
-    let times = stride(from: UInt64(10), to: ms, by: Int(interval))
-    var senders = times.map { _ in Int(random.next() % 2) }
-    // The judge wants packets of both chains, whatever the seed.
-    if Set(senders).count == 1 { senders[0] = 1 - senders[0] }
-    for (at, sender) in zip(times, senders) { happen(after: at, .send(chain: sender)) }
+    for at in stride(from: UInt64(10), to: ms, by: Int(interval)) {
+      happen(after: at, .send(chain: Int(random.next() % 2)))
+    }
   }
 
   func run(for ms: UInt64) throws {
