@@ -57,8 +57,11 @@ def outdated(root, programs):
 
 
 def unlisted(root):
-    index = root / "docs/README.md"
-    listed = {index} | {target for _, target, _ in links(index)}
-    for page in pages(root / "docs"):
-        if page not in listed:
-            yield f"docs/README.md has no link to {page.relative_to(root)}"
+    """The index links every page, except those of earlier releases, which upgrading.md links."""
+    docs = root / "docs"
+    index, upgrading = docs / "README.md", docs / "operating/upgrading.md"
+    listed = {home: {target for _, target, _ in links(home)} for home in (index, upgrading)}
+    for page in pages(docs):
+        home = upgrading if docs / "earlier" in page.parents else index
+        if page != index and page not in listed[home]:
+            yield f"{home.relative_to(root)} has no link to {page.relative_to(root)}"
