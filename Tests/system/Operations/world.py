@@ -9,6 +9,18 @@ from machines import Machine, Site, sh, wait_for
 FIXTURES = Path(__file__).resolve().parents[2] / "Fixtures"
 FOLDERS = ("release", "exchange", "invoices", "own")
 STRANGER, OWN_SYSTEM = "192.0.2.99", "10.0.0.99"
+IMPORT = "yilian invoice import /mnt/invoices --dir . --as hainan-finance"
+# The last part of each machine's addresses, as in install.md, "The example network".
+NUMBERS = {
+    "national": 1,
+    "hunan": 2,
+    "hunan-2": 3,
+    "bank": 4,
+    "audit": 5,
+    "hainan": 11,
+    "guangdong": 12,
+    "guangxi": 13,
+}
 
 
 class World:
@@ -29,8 +41,8 @@ class World:
 
     def boot(self):
         sh(f"ip address add {STRANGER}/24 dev switch; ip address add {OWN_SYSTEM}/24 dev switch")
-        for number, name in enumerate(self.NAMES, 1):
-            self._power_on(name, number, label=name)
+        for name in self.NAMES:
+            self._power_on(name, NUMBERS[name], label=name)
         for name in self.NAMES:
             self._log_in(name)
 
@@ -132,10 +144,10 @@ class World:
                 return False
 
         for source, host, port, is_open in [
-            (OWN_SYSTEM, "10.0.0.1", 7100, True),
-            (OWN_SYSTEM, "192.0.2.1", 8100, False),
-            (STRANGER, "192.0.2.1", 7100, False),
-            (STRANGER, "192.0.2.1", 8100, False),
+            (OWN_SYSTEM, "10.0.0.11", 7100, True),
+            (OWN_SYSTEM, "192.0.2.11", 8100, False),
+            (STRANGER, "192.0.2.11", 7100, False),
+            (STRANGER, "192.0.2.11", 8100, False),
         ]:
             assert reaches(source, host, port) == is_open, f"{source} to {host}:{port}"
 
@@ -163,17 +175,40 @@ class World:
         said = hainan.succeed("yilian invoice import /mnt/own/invoice.xml --dir . --as $me-finance")
         assert "1 recorded" in said, said
         rules = hainan.succeed("nft list table inet yilian")
-        assert "192.0.2.1" in rules and f"192.0.2.{self.numbers[name]}" not in rules, rules
+        assert "192.0.2.11" in rules and f"192.0.2.{self.numbers[name]}" not in rules, rules
 
     def check_votes_without(self, name: str) -> None:
         """While one of four validators is stopped, a block needs the votes of all the others."""
         self.machines[name].succeed(f"systemctl stop yilian-node@{name}-0")
-        self.new_invoices()
-        said = self.machines["hainan"].succeed(
-            "yilian invoice import /mnt/invoices --dir . --as $me-finance"
-        )
-        assert "5 recorded" in said, said
+        self.check_records()
         self.machines[name].succeed(f"systemctl start yilian-node@{name}-0")
+
+    def check_records(self) -> None:
+        self.new_invoices()
+        said = self.machines["hainan"].succeed(IMPORT)
+        assert "5 recorded" in said, said
+
+    def check_root_runs_no_node(self, name: str) -> None:
+        status, said = self.machines[name].run(f"yilian-node run --home {name}-0")
+        assert status != 0 and "belongs to user" in said, said
+
+    def key_is_stolen(self) -> None:
+        self.machines["hainan"].succeed("cp keys/hainan-finance.key /root/stolen.key")
+
+    def check_stolen_key(self) -> None:
+        """The chain refuses the old key. The running desk and the commands sign with the new."""
+        hainan = self.machines["hainan"]
+        status, said = hainan.run(
+            "yilian invoice print 46060225 9581498847 --dir . --key /root/stolen.key"
+        )
+        assert status != 0 and "transaction.wrong_signature" in said, said
+        self.new_invoices()
+        said = hainan.succeed("""curl -sS -H "Authorization: Bearer $token" \\
+            --data-binary "@$(ls /mnt/invoices/*.xml | tail -n 1)" \\
+            http://127.0.0.1:7600/v1/invoice | jq -r '.records[].outcome'""")
+        assert said == "recorded", said
+        said = hainan.succeed(IMPORT)
+        assert "4 recorded, 1 already on the ledger" in said, said
 
     def check_exchange(self):
         """No private key has left a province, not even an encrypted one."""
