@@ -22,7 +22,9 @@ struct Yilian: AsyncParsableCommand {
 
   static func main() async {
     let (arguments, language) = commandLine()
-    await Language.$current.withValue(language) { await run(arguments) }
+    await RefusedAmounts.$areInYuan.withValue(!arguments.contains("--json")) {
+      await Language.$current.withValue(language) { await run(arguments) }
+    }
     leave(0)
   }
 

@@ -51,6 +51,7 @@ extension Words {
   package static func refusal(_ code: String, _ field: String, _ value: String, _ remedy: String)
     -> Words
   {
-    "\(code): \(field) is '\(Words(finished: value))': \(Words(remedy: remedy, of: code))"
+    let (field, value) = RefusedAmounts.shown(code: code, field: field, value: value)
+    return "\(code): \(field) is '\(Words(finished: value))': \(Words(remedy: remedy, of: code))"
   }
 }

@@ -8,6 +8,7 @@ public struct Words: Hashable, Sendable {
   /// A text that was finished elsewhere, in English: by a library, the parser of the command line,
   /// or a node.
   public init(finished text: String) {
+    let text = RefusedAmounts.shown(in: text)
     texts = [Language.current == .chinese ? Chinese.translation(ofFinished: text) : text]
     values = []
   }

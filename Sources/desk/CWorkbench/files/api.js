@@ -33,14 +33,30 @@ export class Problem extends Error {
 }
 
 /** The ledger states amounts in fen. These refusals have some, whatever their field. */
-const WITH_AMOUNTS = /sums_differ|other_amount|not_posted|over_recovered|message\.no_decision/;
-const hasAmounts = ({ code, field = '' }) => WITH_AMOUNTS.test(code)
-  || /(\b|_)fen$|Fen$|^(recovery|facts\.assessment)$/.test(field);
+const WITH_AMOUNTS = new RegExp('\\.(sums_differ|other_amount|other_debt|not_posted|over_recovered'
+  + '|same_treatment|exceeds_invoice|share_outside)$');
+const UNIT = /[_.]fen$|Fen$/;
+/** A number, but not the first of `2 invoices`, `3 for 24580` or `310 24580`. */
+const AMOUNT = /(^| )(-?\d+)(?=,|$| (?!invoices|-?\d+(,|$)|for -?\d+(,|$)))/g;
 
-/** A refusal's value for its small line. Several amounts are left to its sentence. */
-export function valueForClerks(problem) {
-  if (!hasAmounts(problem)) return problem.value;
-  return /^-?\d+$/.test(problem.value) && yuan(Number(problem.value));
+function hasAmounts({ code, field, value }) {
+  if (code === 'record.malformed' && ['shares_fen', 'facts.quarter_fen'].includes(field)) return false;
+  if (code === 'message.no_decision') return value.includes(' has ');
+  if (value.startsWith('share count ')) return false;
+  return UNIT.test(field) || ['recovery', 'facts.assessment'].includes(field) || WITH_AMOUNTS.test(code);
+}
+
+/** A refusal's field and value for its small line, by the rule of `RefusedAmounts` in Swift. */
+export function refusedFields(problem) {
+  const field = String(problem.field ?? '');
+  const value = String(problem.value ?? '');
+  // A long run of digits may be a person's number or tag.
+  const isShown = !/[\da-f]{11}/i.test(value);
+  if (!hasAmounts({ code: problem.code, field, value })) return [field, isShown && value];
+  // A sentence says what is compared, in the page's language.
+  const isSaid = comparison({ code: problem.code, value });
+  const inYuan = value.replace(AMOUNT, (_, blank, fen) => blank + yuan(Number(fen)));
+  return [field.replace(UNIT, ''), isShown && !isSaid && inYuan];
 }
 
 /** The sentence of a refusal whose value compares amounts. */
@@ -301,7 +317,9 @@ function disconnected() {
 export async function request(method, path, body, more = {}) {
   const { token } = sessionStorage;
   const isFile = body instanceof Blob;
-  const headers = { 'Accept-Language': t('zh', 'en'), ...standingHeaders, ...more };
+  const headers = {
+    'Accept-Language': t('zh', 'en'), 'Yilian-Sentences': 'yuan', ...standingHeaders, ...more,
+  };
   if (token) headers.Authorization = `Bearer ${token}`;
   if (sessionStorage.post) headers['Yilian-Post'] = sessionStorage.post;
   if (body) headers['Content-Type'] = isFile ? 'application/octet-stream' : 'application/json';

@@ -1,6 +1,6 @@
 // What pages are made of.
 
-import { Problem, valueForClerks } from './api.js';
+import { Problem, refusedFields } from './api.js';
 import { $, download, fill, h, joined, svg } from './dom.js';
 import { NotProven } from './verifier/index.js';
 import { t, time } from './words.js';
@@ -121,10 +121,8 @@ export function failure(error) {
   if (!(error instanceof Problem)) console.error(error);
   const remedy = error.remedy || t('请把下面的代码告知管理员。', 'Give your administrator this code.');
   const code = error.remedy ? error.code : error.code ?? error.status ?? error.name;
-  // A long run of digits may be a person's number or tag.
-  const value = !/[\da-f]{11}/i.test(error.value) && valueForClerks(error);
   return box(error.what && h('strong', withCode(error.what)), h('p.remedy', withCode(remedy)),
-    code && note(h('code', joined([code, error.field, value]))));
+    code && note(h('code', joined([code, ...refusedFields(error)]))));
 }
 
 /** Runs what a person began, and tells them if it cannot be done. */

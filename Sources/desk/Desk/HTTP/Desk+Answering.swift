@@ -22,6 +22,11 @@ extension Desk {
   private static let bodyBytes = (login: 1 << 10, json: 128 << 10, file: OriginalFiles.bytesMax)
 
   func answer(_ request: WebRequest) async -> WebResponse {
+    let isForPage = request.header("yilian-sentences") == "yuan"
+    return await RefusedAmounts.$areInYuan.withValue(isForPage) { await respond(to: request) }
+  }
+
+  private func respond(to request: WebRequest) async -> WebResponse {
     let isChinese = request.header("accept-language")?.hasPrefix("zh") ?? false
     var response = await Language.$current.withValue(isChinese ? .chinese : .english) {
       let nodes = allPosts.map(\.ledger.connection)

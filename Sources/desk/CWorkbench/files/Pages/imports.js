@@ -1,6 +1,6 @@
 // Imports of files: the question before, the list of what became of each, and earlier lists.
 
-import { call, Problem, randomName, request } from '../api.js';
+import { call, Problem, randomName, refusedFields, request } from '../api.js';
 import { csvCell } from '../csv.js';
 import { download, fill, h, joined } from '../dom.js';
 import { form } from '../forms.js';
@@ -161,11 +161,9 @@ function reasonOf({ outcome, fault }) {
   }
   /** @type {any} */
   const problem = new Problem(fault ?? { code: 'desk.other_kind' });
-  // A long run of digits may be a person's number or tag.
-  const value = /[\da-f]{11}/i.test(problem.value) ? '' : problem.value;
   return {
     reason: [problem.what, problem.remedy].filter(Boolean).join(t('', ' ')), code: problem.code,
-    place: [problem.field, value].filter(Boolean).join(' · '),
+    place: refusedFields(problem).filter(Boolean).join(' · '),
   };
 }
 
