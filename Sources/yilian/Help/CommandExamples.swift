@@ -1,6 +1,6 @@
 /// The examples in the help of the daily commands.
 enum CommandExamples {
-  static let start: String = "yilian network trial --dir nation"
+  static let start: String = "yilian network trial"
 
   private static let all: [String] = [
     start,

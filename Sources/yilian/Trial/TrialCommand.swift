@@ -19,24 +19,30 @@ struct TrialCommand: AsyncParsableCommand {
       paid, so that every queue has work. Running it again records nothing twice.
       """)
 
-  @OptionGroup var folder: FolderOption
+  @Option(
+    name: .customLong("dir"), help: "The network's folder. (default: YILIAN_DIR, or else nation)")
+  var folder: String?
 
-  @Option(help: "A manifest with the chains and members of network/nation.json.")
+  @Option(help: "A JSON file that describes the chains and members, like network/nation.json.")
   var manifest: String = "network/nation.json"
 
   @Option(help: "Port of the first node's client API; the others follow.")
   var basePort: Int = 7_100
 
   @Option(help: "The month's visits to hospitals: 25 to 5000.")
-  var visits: Int = 200
+  var visits: Int = 35
 
   @Option(help: "The protocol version: a trial pays claims, so only the newest is accepted.")
   var rulesVersion: UInt64?
 
-  @Flag(help: "Changes nothing: every new chain has all safeguards.")
+  @Flag(
+    help: """
+      Changes nothing: every new chain has all the stricter rules that this once turned on.
+      """)
   var allSafeguards: Bool = false
 
-  var dir: String { folder.dir }
+  /// Never the folder of the packages' services, which holds a live bureau.
+  var dir: String { folder ?? FolderOption.inEnvironment ?? "nation" }
 
   func validate() throws {
     guard (25...5_000).contains(visits) else {

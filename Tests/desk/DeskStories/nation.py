@@ -14,7 +14,11 @@ from world import ROOT, Desk, run, vouch
 
 
 def shipped():
-    return json.loads((ROOT / "network/nation.json").read_text("utf-8"))
+    """With one validator for each chain, because these stories are not about consensus."""
+    whole = json.loads((ROOT / "network/nation.json").read_text("utf-8"))
+    for each in whole["chains"]:
+        each["nodes"] = 1
+    return whole
 
 
 def manifest():

@@ -67,6 +67,7 @@ def invoice(who, yuan, name="林海", has_lines=True, insurance="职工基本医
 def start():
     """Hainan alone, which records its invoices itself."""
     chain = json.loads((network.FIXTURES / "../../network/nation.json").read_text())["chains"][0]
+    chain["nodes"] = 1
     chain["desks"] = ["insurance"]
     for member in chain["participants"]["members"]:
         member.pop("partners", None)

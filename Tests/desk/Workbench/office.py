@@ -48,6 +48,7 @@ def policy(percent):
 
 def start():
     chain = json.loads((FIXTURES / "../../network/nation.json").read_text())["chains"][0]
+    chain["nodes"] = 1
     members = chain["participants"]["members"]
     for member in members:
         member.pop("partners", None)

@@ -34,6 +34,7 @@ class Nation(World):
         del manifest["standInProvider"]
         for chain in manifest["chains"]:
             del chain["participants"]["trial"]
+            chain["nodes"] = 1
         for chain in manifest["chains"][:2]:
             del chain["desks"]
         (self.folder / "invoices/nation.json").write_text(json.dumps(manifest))
