@@ -25,7 +25,11 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
         """))
   var nodes: [String] = []
 
-  @Option(help: .connecting(help: "The chain's genesis document (with --node)."))
+  @Option(
+    help: .connecting(
+      help: """
+        The chain's genesis.json, which names its first validators (with --node).
+        """))
   var genesis: String?
 
   @Option(
@@ -37,7 +41,10 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
   var key: String?
 
   @Option(
-    help: .connecting(help: "A former key file of the member; it opens content sealed to it."))
+    help: .connecting(
+      help: """
+        A former key file of the member; it opens content that was encrypted to it.
+        """))
   var formerKey: [String] = []
 
   @Option(help: .connecting(help: "File with the passphrase of the key files."))
@@ -60,7 +67,11 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
         """))
   var routers: [String] = []
 
-  @Option(name: .customLong("as"), help: "The acting member (with --dir).")
+  @Option(
+    name: .customLong("as"),
+    help: """
+      The member of the chain whose key signs, such as insurance (with --dir).
+      """)
   var member: String?
 
   /// A missing chain is refused on first use, because an empty template needs none.

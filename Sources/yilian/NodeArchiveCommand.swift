@@ -26,7 +26,9 @@ extension NodeCommand {
     @Option(help: "Number of the newest blocks whose content stays in the data directory.")
     var keepBlocks = 100_000
 
-    @Option(help: "A bucket file: contents go to that object store, and the folder finds them.")
+    @Option(help: """
+      A JSON file that names an S3 bucket: contents go there, and the folder keeps their index.
+      """)
     var bucket: String?
 
     func run() async throws {

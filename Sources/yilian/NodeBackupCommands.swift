@@ -22,7 +22,7 @@ extension NodeCommand {
     @Option(help: "The backup's folder; its parent must exist.")
     var to: String
 
-    @Option(help: "A bucket file, if the backup's folder is in an object store.")
+    @Option(help: "A JSON file that names an S3 bucket, if the backup's folder is in one.")
     var bucket: String?
 
     @Option(help: "The backup key, as 'yilian key create' created it.")
@@ -143,7 +143,7 @@ struct BackupSource: ParsableArguments {
   @Option(help: "The backup's folder.")
   var from: String
 
-  @Option(help: "A bucket file, if the backup's folder is in an object store.")
+  @Option(help: "A JSON file that names an S3 bucket, if the backup's folder is in one.")
   var bucket: String?
 
   @Option(help: "The backup key, as 'yilian key create' created it.")

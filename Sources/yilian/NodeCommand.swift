@@ -51,7 +51,7 @@ extension NodeCommand {
         Keys of validators that are newer than the genesis document: 'yilian governance nodes'.
         """)
 
-    @Option(help: "The home to create; new or empty.")
+    @Option(help: "The node's folder to create; new or empty.")
     var dir: String
 
     @Option(help: "The node's name (default: that of the key file).")

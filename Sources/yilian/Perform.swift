@@ -34,7 +34,7 @@ extension ArgumentHelp {
 
 /// Whether a call is submitted or only tried, and how its outcome is shown.
 struct CallOptions: ParsableArguments {
-  @Flag(help: "Only check whether the contract would accept it: nothing is submitted (预演).")
+  @Flag(help: "A dry run (预演): checks whether the ledger would accept it, and submits nothing.")
   var rehearse = false
   @Flag(help: .json) var json = false
 

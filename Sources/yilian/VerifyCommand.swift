@@ -20,7 +20,10 @@ struct VerifyCommand: AsyncParsableCommand {
   @Argument(help: "The proofs: files, folders or ZIP archives.")
   var files: [String]
 
-  @Option(help: "A chain's genesis document. Repeat it for each chain that the proofs are of.")
+  @Option(help: """
+    A chain's genesis.json, which names its first validators. Repeat it for each chain that the \
+    proofs are of.
+    """)
   var genesis: [String]
 
   @Option(help: "The record that you asked for, with its number as people write it.")
@@ -32,7 +35,9 @@ struct VerifyCommand: AsyncParsableCommand {
   @Option(help: "The file of 'archive show --digests'. A certificate with originals has its own.")
   var digests: String?
 
-  @Flag(help: "The chain runs the programs of commit 4ac7929. Give it to check an absence there.")
+  @Flag(help: """
+    The chain runs release 0.2.0. Give it to check a proof that a record does not exist there.
+    """)
   var legacy = false
 
   @Flag(help: .events) var events = false

@@ -21,7 +21,7 @@ struct BackUp: ParsableCommand {
   @OptionGroup var home: Home
   @Option(help: "The backup's folder; its parent must exist.")
   var to: String
-  @Option(help: "A bucket file, if the backup's folder is in an object store.")
+  @Option(help: "A JSON file that names an S3 bucket, if the backup's folder is in one.")
   var bucket: String?
   @Option(help: "The backup key, as 'yilian key create' created it.")
   var key: String
@@ -89,7 +89,7 @@ struct RestoreBackup: ParsableCommand {
 struct BackupSource: ParsableArguments {
   @Option(help: "The backup's folder.")
   var from: String
-  @Option(help: "A bucket file, if the backup's folder is in an object store.")
+  @Option(help: "A JSON file that names an S3 bucket, if the backup's folder is in one.")
   var bucket: String?
   @Option(help: "The backup key, as 'yilian key create' created it.")
   var key: String

@@ -27,7 +27,7 @@ struct YilianDesk: AsyncParsableCommand {
 }
 
 struct Home: ParsableArguments {
-  @Option(help: "The desk's home: the folder with its desk.json.")
+  @Option(help: "The folder of this API server (desk): the one with its desk.json.")
   var home: String
 
   var url: URL { URL(filePath: home, directoryHint: .isDirectory).absoluteURL }
@@ -121,7 +121,11 @@ struct Operator: ParsableCommand {
     @Argument(help: "A staff number or position, not a person's name.")
     var name: String
     @OptionGroup var home: Home
-    @Option(help: "With commas: reader, clerk, opener, keeper, manager, and roles of the chain.")
+    @Option(help: """
+        With commas: reader (sees unencrypted fields), clerk (records and takes steps), opener \
+        (opens encrypted content), keeper (looks up persons, and changes readers), manager \
+        (changes staff), and roles of the chain.
+        """)
     var roles: String
     @Flag(help: "It is a program, which sends a token and does not log in.")
     var program = false

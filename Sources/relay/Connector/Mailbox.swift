@@ -170,7 +170,7 @@ package final class Mailbox: Gateway {
       guard try decide(place, outcome, counting: .answered, &batch) else {
         throw Problem(
           "connector.answered_otherwise", status: 409, field: "number", value: "\(number)",
-          remedy: "the first answer is binding")
+          remedy: "the first answer is binding: repeat it, and settle the rest with the sender")
       }
       batch.delete(Self.table, key(.waiting, number))
     }

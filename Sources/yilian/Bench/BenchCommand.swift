@@ -48,7 +48,9 @@ struct BenchCommand: LedgerCommand {
   @Option(help: "A real record is larger, every second payer is known, and receipts are proven.")
   var record: BenchRecord = .light
 
-  @Option(name: .customLong("payload"), help: "Bytes of the file sealed in each light record.")
+  @Option(name: .customLong("payload"), help: """
+    Bytes of the encrypted file in each record, without --record.
+    """)
   var lightPayload = BenchRecord.light.fileBytes
 
   private var payload: Int { record == .light ? lightPayload : record.fileBytes }

@@ -33,7 +33,7 @@ struct BenchPackets: AsyncParsableCommand {
   var singles = 50
   @Option(help: "Packets in each direction at once.")
   var packets = 2_000
-  @Option(help: "Bytes of sealed content of each; 0 for none.")
+  @Option(help: "Bytes of encrypted content of each; 0 for none.")
   var content = 1_024
 
   /// Sends under one signature.

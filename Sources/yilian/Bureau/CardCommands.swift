@@ -140,7 +140,10 @@ struct AdmitProvince: LedgerCommand {
       "Send the province's archives to this member of the government's chain.", valueName: "member")
   )
   var archives: String?
-  @Option(help: "This chain's channel to the hub, if it reaches no chain through the hub yet.")
+  @Option(
+    help: """
+      This chain's channel to the national chain (the hub), if it reaches no chain through it yet.
+      """)
   var through: String?
 
   func run(on ledger: RemoteLedger) async throws {

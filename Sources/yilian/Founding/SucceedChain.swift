@@ -12,7 +12,7 @@ struct SucceedChain: ParsableCommand {
     commandName: "succeed",
     abstract: "Carries a stopped chain over into a successor chain, in a new folder.",
     discussion: """
-      Use it for a chain of commit 4ac7929, or for one whose validators' keys are lost. It \
+      Use it for a chain of release 0.2.0, or for one whose validators' keys are lost. It \
       verifies the old chain from its genesis document, and writes nothing into its folder. Every \
       founder runs it with the same --height, --node-key and --without, and all compare the chain \
       id.

@@ -41,8 +41,8 @@ struct ChangeOptions: ParsableArguments {
   var setRoles: [String] = []
   @Option(
     help: """
-      NAME=VALUE of a setting, e.g. heartbeat_ms=5000. A safeguard that is off is turned on by \
-      its name, e.g. payees=on.
+      NAME=VALUE of a setting, e.g. heartbeat_ms=5000. A stricter rule that an older chain has \
+      off is turned on by its name, e.g. payees=on.
       """)
   var set: [String] = []
   @Option(

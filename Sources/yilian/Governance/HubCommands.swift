@@ -18,7 +18,7 @@ struct BecomeHub: LedgerCommand {
       chains it trusts the hub.
       """)
 
-  @Argument(help: "The organisation of this chain that runs the hub.")
+  @Argument(help: "The organisation of this chain that passes records on between other chains.")
   var organisation: String
 
   @OptionGroup var connection: ConnectionOptions
@@ -44,10 +44,13 @@ struct FollowThroughHub: LedgerCommand {
       document does not have.
       """)
 
-  @Argument(help: "The genesis document of the chain behind the hub.")
+  @Argument(
+    help: """
+      The genesis document of a chain that is reached only through the national chain (the hub).
+      """)
   var chain: String
 
-  @Option(help: "The channel from this chain to the hub.")
+  @Option(help: "The channel from this chain to the national chain (the hub).")
   var through: String
 
   @OptionGroup var connection: ConnectionOptions
@@ -70,7 +73,7 @@ struct FollowThroughHub: LedgerCommand {
 
 /// The options of both decisions, and how their outcome is shown.
 struct HubOptions: ParsableArguments {
-  @Option(help: "Hours for voting, at block time.")
+  @Option(help: "Hours for voting, by the chain's clock.")
   var deadline: UInt64 = 168
 
   @Flag(help: .json) var json: Bool = false

@@ -25,7 +25,10 @@ struct MemberOptions: ParsableArguments {
     help:
       "MEMBER FILE: the member's new key file, or the output of 'yilian key show --json' for it.")
   var replaceMemberKey: [String] = []
-  @Option(parsing: .upToNextOption, help: "MEMBER...: members who receive the chain's index key.")
+  @Option(parsing: .upToNextOption, help: """
+    MEMBER...: members who receive the chain's index key, which finds a person's records by \
+    identity number.
+    """)
   var giveIndexKey: [String] = []
   @Option(
     parsing: .upToNextOption,

@@ -19,7 +19,7 @@ struct ProposeChanges: AsyncParsableCommand {
   @Option(help: "The reason, for the voters.")
   var reason = "as the changes say"
 
-  @Option(help: "Hours for voting, at block time.")
+  @Option(help: "Hours for voting, by the chain's clock.")
   var deadline: UInt64 = 168
 
   @Flag(help: "Propose it even if the chain then waits for a validator that is not running.")

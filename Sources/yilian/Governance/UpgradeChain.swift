@@ -20,9 +20,9 @@ struct UpgradeChain: LedgerCommand {
 
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var other: OtherChainOptions
-  @Flag(help: "Only list what people must prepare: nothing is proposed (预演).")
+  @Flag(help: "A dry run (预演): lists what people must prepare, and proposes nothing.")
   var rehearse: Bool = false
-  @Option(help: "Hours for voting, at block time.")
+  @Option(help: "Hours for voting, by the chain's clock.")
   var deadline: UInt64 = 168
   @Flag(help: .json) var json: Bool = false
 

@@ -68,7 +68,7 @@ struct FormerKey: ParsableArguments {
   @Option(help: "Address of a node, e.g. http://127.0.0.1:7100 (with --genesis).")
   var node: String?
 
-  @Option(help: "The chain's genesis document (with --node).")
+  @Option(help: "The chain's genesis.json, which names its first validators (with --node).")
   var genesis: String?
 
   @Option(help: "A channel whose routers of the other chain count too. Repeat it for others.")

@@ -34,7 +34,7 @@ extension KeyCommand {
     @Option(help: "The public key that checks its signatures.")
     var signing: String
 
-    @Option(help: "The public key that contents are sealed to.")
+    @Option(help: "The public key that contents are encrypted to.")
     var sealing: String
 
     @Option(help: "The file to write. (default: the terminal)")

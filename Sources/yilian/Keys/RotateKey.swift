@@ -19,7 +19,10 @@ struct RotateKey: AsyncParsableCommand {
   @Argument(help: "The member.")
   var member: String
   @OptionGroup var folder: FolderOption
-  @Flag(help: "Replace the chain's index key too, as after a theft.")
+  @Flag(
+    help: """
+      Also replace the chain's index key, which finds a person's records, as after a theft.
+      """)
   var replaceIndexKey: Bool = false
   @Option(help: "The device with the new keys, as for 'key create'. The passphrase is its PIN.")
   var device: String?

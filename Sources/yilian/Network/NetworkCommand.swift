@@ -49,9 +49,9 @@ extension NetworkCommand {
     @Option(
       help:
         """
-        Members who get a desk, with commas, or none. (default: the first three who issue or \
-        reimburse)
-        """
+          Members who get an API server with browser pages (a desk), with commas, or none. \
+          (default: the first three who issue or reimburse)
+          """
     )
     var desks: String?
 
@@ -65,7 +65,9 @@ extension NetworkCommand {
         """)
     var rulesVersion: UInt64?
 
-    @Flag(help: "Changes nothing: every new chain has all safeguards.")
+    @Flag(help: """
+      Changes nothing: every new chain has all the stricter rules that this once turned on.
+      """)
     var allSafeguards: Bool = false
 
     func validate() throws {

@@ -41,7 +41,9 @@ struct AdoptRecord<Kind: RecordDomain>: AsyncParsableCommand {
         """)
   }
 
-  @Argument(help: "The packet as CHANNEL:SEQUENCE, or the record as REGION:NUMBER.")
+  @Argument(help: """
+    The message from the other chain as CHANNEL:SEQUENCE, or the record as REGION:NUMBER.
+    """)
   var name: String
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var opening: OpeningOptions

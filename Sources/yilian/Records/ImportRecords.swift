@@ -27,7 +27,7 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
   @Option(
     name: .customLong("operator"),
     help: """
-      The user who records them: staff:NUMBER or a desk, not a person's name. The same \
+      The user who records them: staff:NUMBER or a counter, not a person's name. The same \
       staff:NUMBER cannot review them.
       """)
   var person: String?

@@ -25,7 +25,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The person's identity number.")
   var person: String?
-  @Option(help: "The unit's code.")
+  @Option(help: "The code of the employer or other organisation (单位编号).")
   var unit: String?
   @Option(help: Self.shown(for: "institution", help: "The institution's code."))
   var institution: String?

@@ -29,10 +29,10 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var opening: OpeningOptions
 
-  @Option(help: "Write the contents to this folder; sealed ones with --as.")
+  @Option(help: "Write the contents to this folder; encrypted ones with --as.")
   var files: String?
 
-  @Flag(help: "Only the facts: leave the sealed contents closed.")
+  @Flag(help: "Show only the unencrypted fields, and leave the encrypted contents closed.")
   var facts = false
 
   @Flag(help: .json) var json = false

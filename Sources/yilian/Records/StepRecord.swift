@@ -15,12 +15,12 @@ struct StaffOption: ParsableArguments {
 
 /// Why something is done, and by whom at the member.
 struct ReasonOptions: ParsableArguments {
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
+  @Option(help: "The reason, for the record's history. It is kept for ever: name no person.")
   var reason: String?
   @Option(
     name: .customLong("operator"),
     help: """
-      The user who decided: staff:NUMBER or a desk, not a person's name. Steps that need \
+      The user who decided: staff:NUMBER or a counter, not a person's name. Steps that need \
       different people need different staff numbers.
       """)
   var person: String?

@@ -54,7 +54,7 @@ extension ParsableCommand {
 
 /// The flags of an import that reads tables.
 struct TableImportOptions: ImportOptions {
-  @Option(help: "The region code of a table's rows that have none.")
+  @Option(help: "The six-digit region code (统筹区) for a table's rows that have none.")
   var place: String?
   @OptionGroup var table: TableOptions
 

@@ -43,13 +43,15 @@ struct LinkChain: LedgerCommand {
   @Flag(help: "Trust it again, after it contradicted itself or expired.")
   var again = false
 
-  @Option(help: "For a successor chain: the genesis document of the chain that it continues.")
+  @Option(help: """
+    If the other chain continues a stopped chain: the genesis document of that stopped chain.
+    """)
   var succeeds: String?
 
   @Flag(help: "Trust a successor although it lacks records of its predecessor.")
   var despiteLoss = false
 
-  @Option(help: "Hours for voting, at block time.")
+  @Option(help: "Hours for voting, by the chain's clock.")
   var deadline: UInt64 = 168
 
   @Flag(help: .json) var json = false

@@ -38,7 +38,7 @@ struct OpenChannel: AsyncParsableCommand {
   @OptionGroup var options: TermsOptions
   @OptionGroup var other: OtherChainOptions
 
-  @Option(help: "Hours for voting, at block time.")
+  @Option(help: "Hours for voting, by the chain's clock.")
   var deadline: UInt64 = 168
 
   @Flag(help: .json) var json = false
@@ -128,7 +128,7 @@ struct CloseChannel: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Option(help: "Hours for voting, at block time.")
+  @Option(help: "Hours for voting, by the chain's clock.")
   var deadline: UInt64 = 168
 
   @Flag(help: .json) var json = false
@@ -158,19 +158,27 @@ struct TermsOptions: ParsableArguments {
   @Option(help: "With --place: the member of this chain that acts for the external system.")
   var gateway: String?
 
-  @Option(help: "The trust root and mapping of a Fabric or FISCO BCOS chain, in JSON.")
+  @Option(help: """
+    A JSON file with the trusted signers of a Fabric or FISCO BCOS chain, and a mapping of its \
+    fields.
+    """)
   var trustRoot: String?
 
   @Option(parsing: .upToNextOption, help: "Types of messages. (new channel: all known types)")
   var types: [String] = []
 
-  @Option(help: "Maximum number of packets under way from here, 1 to 4096. (new channel: 1024)")
+  @Option(help: """
+    Maximum number of messages from here that await their answer, 1 to 4096. (new channel: 1024)
+    """)
   var window: UInt32?
 
   @Option(help: "Maximum hours until a packet times out, 1 to 8784. (new channel: 168)")
   var maxTimeoutHours: UInt64?
 
-  @Option(help: "Suite of content between routers: sm, intl or nist. (new channel: intl)")
+  @Option(help: """
+    The cryptography that protects content between routers: sm, intl or nist. (new channel: \
+    intl)
+    """)
   var mechanism: String?
 
   @Option(

@@ -5,7 +5,9 @@ internal import Workflows
 
 /// Over which channel something is done on another chain as well.
 struct CrossingOptions: ParsableArguments {
-  @Option(help: "Act on the other chain of this channel as well: on both or on neither.")
+  @Option(help: """
+    The id of a channel to another chain. Acts on that chain as well: on both or on neither.
+    """)
   var channel: String?
 
   @Option(help: "The recipient, a member of the other chain (with --channel).")
@@ -17,7 +19,7 @@ struct CrossingOptions: ParsableArguments {
   @Option(help: "The purpose, in a sentence (with --channel).")
   var why = "reimbursement"
 
-  @Option(help: "The policy under which it is released (with --channel).")
+  @Option(help: "The regulation or agreement that allows sending it (with --channel).")
   var policy = "default"
 
   func validate() throws {

@@ -7,7 +7,7 @@ internal import Workflows
 
 /// For commands that open what may have come from a foreign chain.
 struct EvidenceOptions: ParsableArguments {
-  @Option(help: "Write a foreign chain's evidence here, for 'yilian packet verify'.")
+  @Option(help: "Write the Fabric or FISCO BCOS chain's evidence here, for 'yilian packet verify'.")
   var evidence: String?
 
   @Flag(help: "With --evidence, for the owner: include the other records of its transaction.")

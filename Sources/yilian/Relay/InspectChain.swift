@@ -21,7 +21,11 @@ struct InspectChain: ParsableCommand {
   @Option(help: "A FISCO BCOS receipt in JSON, to prove against the block.")
   var receipt: String?
 
-  @Option(help: "A trust root: checks the signers against it, and shows what its mapping collects.")
+  @Option(
+    help: """
+      A JSON file with that chain's trusted signers and a mapping of its fields. Checks the \
+      signers, and shows the mapped records.
+      """)
   var trustRoot: String?
 
   @Flag(help: .json) var json: Bool = false

@@ -12,7 +12,7 @@ struct ListDisclosures: LedgerCommand {
       may see all packets and records, such as an auditor.
       """)
 
-  @Argument(help: "The id of the channel to the foreign chain.")
+  @Argument(help: "The id of the channel to the Fabric or FISCO BCOS chain.")
   var id: String
 
   @OptionGroup var connection: ConnectionOptions

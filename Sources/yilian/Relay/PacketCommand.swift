@@ -99,7 +99,7 @@ struct ShowPacket: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Shows a packet as this chain has it, proven.")
 
-  @Argument(help: "CHANNEL:SEQUENCE")
+  @Argument(help: "The message between chains, as CHANNEL:SEQUENCE; 'packet list' shows them.")
   var packet: PacketName
 
   @OptionGroup var connection: ConnectionOptions

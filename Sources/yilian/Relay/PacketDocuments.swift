@@ -49,7 +49,7 @@ struct OpenPacket: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "open", abstract: "Saves a notice or document that arrived for this member.")
 
-  @Argument(help: "CHANNEL:SEQUENCE")
+  @Argument(help: "The message between chains, as CHANNEL:SEQUENCE; 'packet list' shows them.")
   var packet: PacketName
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var opening: OpeningOptions

@@ -19,11 +19,11 @@ struct SendPacket: SessionCommand {
   var file: String
   @Option(help: "A unique name for the notice, such as a case number.")
   var businessKey: String
-  @Option(help: "Code of the matter.")
+  @Option(help: "The code of the administrative matter (事项编码).")
   var matter = "notice"
   @Option(help: "The purpose, in a sentence.")
   var purpose = "information"
-  @Option(help: "The policy under which it is released.")
+  @Option(help: "The regulation or agreement that allows sending it.")
   var policy = "default"
   @Option(help: "Seconds within which it must be received.")
   var timeoutSeconds: UInt64 = 3_600

@@ -21,7 +21,7 @@ struct TracePacket: LedgerCommand {
       the chains disagree.
       """)
 
-  @Argument(help: "CHANNEL:SEQUENCE")
+  @Argument(help: "The message between chains, as CHANNEL:SEQUENCE; 'packet list' shows them.")
   var packet: PacketName
 
   @OptionGroup var connection: ConnectionOptions

@@ -18,7 +18,9 @@ struct VerifyPacket: AsyncParsableCommand {
   @Argument(help: "The proof, from 'yilian packet trace --bundle' or from --evidence.")
   var file: String
 
-  @Option(help: "The genesis document of the chain that sent the packet, unless that is foreign.")
+  @Option(help: """
+    The genesis document of the chain that sent the packet, unless it is Fabric or FISCO BCOS.
+    """)
   var source: String?
 
   @Option(help: "The genesis document of the chain that received it.")

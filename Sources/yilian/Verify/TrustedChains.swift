@@ -78,7 +78,7 @@ struct TrustedChains {
       } catch _ where (try? LightVerifier(legacy: genesis)?.verify(bundle)) != nil {
         throw Failure.refused(
           "NOT PROVEN: it does not show the absence in today's format. Give --legacy only if the "
-            + "chain's administrators say that it runs the programs of commit 4ac7929")
+            + "chain's administrators say that it runs release 0.2.0")
       }
     }
     try proven.0.checkAbsences()

@@ -9,11 +9,12 @@ import Wording
     static let configuration = CommandConfiguration(
       commandName: "lock", abstract: "Locks an invoice for reimbursement until an expiry.")
     @Argument(help: "The invoice's code (票据代码).") var code: String
-    @Option(help: "Minutes until the lock expires, at block time.") var minutes = 60
+    @Option(help: "Minutes until the lock expires, by the chain's clock.") var minutes = 60
     @Option(help: "Port for links of other nodes.") var linkPort = 1
     @Option(
-      help:
-        "The purpose of opening the sealed content, for the invoice's trail. (default: the command)"
+      help: """
+        Why you open the encrypted content; the record's history keeps it. (default: the command)
+        """
     )
     var purpose: String?
   }
@@ -30,7 +31,7 @@ import Wording
   func help() throws {
     let help = try text(["--help"], .chinese)
     #expect(help.hasPrefix("概述：锁定一张票据用于报销，到期自动解除\n\n用法：lock <code>"), "\(help)")
-    #expect(help.contains("\n  --minutes <minutes>     锁定的分钟数，按区块时间计算（默认：60）\n"), "\(help)")
+    #expect(help.contains("\n  --minutes <minutes>     锁定多少分钟后失效，以链上时间为准（默认：60）\n"), "\(help)")
     // A name that fills its column, and a text in the table of its area.
     #expect(help.contains("\n  --link-port <link-port> 接受其他节点连接的端口（默认：1）\n"), "\(help)")
     #expect(help.contains("\n  --purpose <purpose>     打开加密内容的用途"), "\(help)")

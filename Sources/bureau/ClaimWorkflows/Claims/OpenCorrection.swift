@@ -123,7 +123,8 @@ extension ClaimState {
     .refused(
       code: "claim.recalled", field: "payment/\(payment)", value: cause,
       remedy: "the named record forbids this payment: ask the bank at once not to make it. "
-        + "Before the order, the treasurer uses 'fund stop'")
+        + "Before the order, the treasurer uses 'fund stop'. After it the bank does, or "
+        + "reports the payment as failed")
   }
 
   /// The most urgent work with the claim: a recall, then a stop, then its debt.
@@ -162,8 +163,8 @@ extension ClaimState {
     return .refused(
       code: "claim.owed", field: cause, value: yuan,
       remedy: "the named amount is still owed, because this record was cancelled, or other funds "
-        + "paid a part of it: a claim on a reissued invoice sets it off. Else submit a RECOVERY, "
-        + "or have two people write it off")
+        + "paid a part of it: a claim on a reissued invoice sets it off. Else submit a RECOVERY "
+        + "with 'claim correct', or have two people write it off")
   }
 }
 

@@ -221,7 +221,8 @@ extension RemoteLedger {
       value: ([name] + bill.claims + [bill.alikeShare].compactMap(\.self)).joined(separator: " "),
       remedy: "a province has this number as a paper, and an e-invoice, an exchange or a fund's "
         + "share has met it: ask the provinces that claim the bill to stop or recover the excess. "
-        + "After 'yilian chain upgrade' on each chain of the way, the chains do so")
+        + "After 'yilian chain upgrade' on each chain of the way, the chains do so. "
+        + "Then close this to-do by declining it")
   }
 
   /// Under version 3, refuses a posting above what remains of a paper: its amount, less its

@@ -284,7 +284,8 @@ package struct InvoiceRecorder: Sendable {
           reading.file, name,
           .init(
             code: "invoice.print_differs", place: named.form, value: difference,
-            remedy: "check whether it is genuine")))
+            remedy: "check whether it is genuine: compare it with 'invoice show', and ask the "
+              + "issuer for the original")))
     }
     try await identity.requireAllKeys()
     if try ledger.isMainFile(reading.bytes, of: state, by: identity) {

@@ -34,7 +34,7 @@ extension RegistrarCommand {
 struct OwnerOptions: ParsableArguments {
   @Option(help: "The person's identity number, or a phone number or code that their account has.")
   var person: String?
-  @Option(help: "The unit's code.")
+  @Option(help: "The code of the employer or other organisation (单位编号).")
   var unit: String?
 
   func validate() throws {
@@ -68,7 +68,7 @@ struct OpenAccount: AsyncParsableCommand {
   var place: String
   @Option(help: "The kind of insurance (险种), such as 310.")
   var insurance = ""
-  @Option(help: "The name of the person or unit. It is sealed.")
+  @Option(help: "The name of the person or organisation. It is stored encrypted.")
   var name: String?
 
   func run() async throws {
@@ -82,7 +82,7 @@ struct NameAccount: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "name", abstract: "Seals the name of an account's person or unit, or a new one.")
 
-  @Argument(help: "The name of the person or unit. It is sealed.")
+  @Argument(help: "The name of the person or organisation. It is stored encrypted.")
   var name: String
   @OptionGroup var account: AccountOptions
 
@@ -98,7 +98,7 @@ struct CloseAccount: AsyncParsableCommand {
     commandName: "close", abstract: "Closes an account in which nothing is open (注销).")
 
   @OptionGroup var account: AccountOptions
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
+  @Option(help: "The reason, for the record's history. It is kept for ever: name no person.")
   var reason = ""
 
   func run() async throws {
@@ -116,7 +116,9 @@ struct ShowAccount: RegistrarCommand {
   @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
-  @Flag(name: .customLong("name"), help: "Also open the owner's sealed name. That is an event.")
+  @Flag(name: .customLong("name"), help: """
+    Also decrypt the owner's name. The account's history records that.
+    """)
   var showsName = false
 
   /// The account's fields, and its version beside them.
@@ -190,7 +192,7 @@ struct TagAccount: AsyncParsableCommand {
   var phone: String?
   @Option(help: "The insured person's code (参保人编码).")
   var insuredCode: String?
-  @Flag(help: "It leads there no longer.")
+  @Flag(help: "The phone number or code no longer finds this account.")
   var end = false
 
   func validate() throws {

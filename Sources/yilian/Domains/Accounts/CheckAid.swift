@@ -26,7 +26,11 @@ struct CheckAid: RegistrarCommand {
       account and in cash).
       """)
   var measure: String = "selfPaid"
-  @Option(help: "Issue this LIST statement, REGION:NUMBER, which seals their names (with --to).")
+  @Option(
+    help: """
+      Record the result as a list of this name, REGION:NUMBER, with the persons' names encrypted \
+      (with --to).
+      """)
   var list: String?
   @Option(help: "The organisation that may read the list.")
   var to: String?

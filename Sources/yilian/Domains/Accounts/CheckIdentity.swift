@@ -15,13 +15,16 @@ struct CheckIdentity: AsyncParsableCommand {
       """)
 
   @OptionGroup var account: AccountOptions
-  @Option(help: "The method: face, carrier, sms, idCard or insuranceCode.")
+  @Option(
+    help: """
+      The method: face, carrier (the phone company's register), sms, idCard or insuranceCode.
+      """)
   var means: String
   @Option(help: "At the counter, the result: failed, recognised or verified.")
   var outcome: String?
   @Option(help: "At the counter, the organisation that checked.")
   var provider: String?
-  @Option(name: .customLong("for"), help: "The authorisation that it is for.")
+  @Option(name: .customLong("for"), help: "The number of the consent (授权) that the check is for.")
   var purpose: String = ""
   @OptionGroup var service: ProviderOptions
   @Option(help: "For an application's code: the payee's name, which the SMS shows.")

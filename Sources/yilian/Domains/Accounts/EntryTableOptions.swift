@@ -9,7 +9,7 @@ internal import Workflows
 struct EntryTableOptions: ParsableArguments {
   @Option(help: "The person's identity number, or a phone number or code that their account has.")
   var person: String?
-  @Option(help: "The unit's code.")
+  @Option(help: "The code of the employer or other organisation (单位编号).")
   var unit: String?
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var options: CallOptions

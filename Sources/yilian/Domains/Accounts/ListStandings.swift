@@ -19,7 +19,7 @@ struct ListStandings: LedgerCommand {
   @Argument(help: "The region code: six digits.")
   var place: String
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "Open the sealed names and numbers. That is an event in each account's trail.")
+  @Flag(help: "Decrypt the names and numbers. Each account's history records that.")
   var names: Bool = false
   @Option(help: "Only the persons and units whose name contains this. It opens all names.")
   var name: String?

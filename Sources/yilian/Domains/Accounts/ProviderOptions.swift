@@ -17,7 +17,11 @@ struct ProviderOptions: ParsableArguments {
   var smsCode: String?
   @Option(help: "For a provider, by face or idCard: a JPEG or PNG file. It is not recorded.")
   var picture: String?
-  @Option(help: "The provider's address. (default: that of the member's desk in --dir)")
+  @Option(
+    help: """
+      The identity provider's address. (default: the one that the member's API server in --dir \
+      uses)
+      """)
   var providerUrl: String?
   @Option(help: "File with the provider's token (with --provider-url).")
   var providerTokenFile: String?

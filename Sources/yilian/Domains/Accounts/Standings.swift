@@ -74,9 +74,9 @@ struct ConfirmStanding: RegistrarCommand {
   @Argument(help: "The number, unique within the kind.")
   var number: String?
   @OptionGroup var entries: EntryTableOptions
-  @Option(help: "The region code of a table's rows that have none.")
+  @Option(help: "The six-digit region code (统筹区) for a table's rows that have none.")
   var place: String?
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
+  @Option(help: "The reason, for the record's history. It is kept for ever: name no person.")
   var reason = ""
 
   var connection: ConnectionOptions { entries.connection }
@@ -109,7 +109,7 @@ struct EndStanding: AsyncParsableCommand {
   @OptionGroup var standing: StandingName
   @OptionGroup var staff: StaffOption
   @OptionGroup var account: AccountOptions
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
+  @Option(help: "The reason, for the record's history. It is kept for ever: name no person.")
   var reason = ""
 
   func run() async throws {

@@ -32,7 +32,10 @@ struct SendApplication: SessionCommand {
   @Argument(help: "The application, as JSON.")
   var file: String
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The province's channel. (default: by the partners of the member's desk in --dir)")
+  @Option(
+    help: """
+      The channel to the province. (default: the one that the member's API server in --dir uses)
+      """)
   var channel: String?
   @Option(help: "The recipient, a member of the other chain (with --channel).")
   var to: String?

@@ -22,13 +22,13 @@ struct ShowArchive: LedgerCommand {
   @OptionGroup var name: RecordName<Archives>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var opening: OpeningOptions
-  @Option(help: "Write the contents to this folder; sealed ones with --as.")
+  @Option(help: "Write the contents to this folder; encrypted ones with --as.")
   var files: String?
   @Option(help: "Show the archive as it was at this version. (default: the newest)")
   var atVersion: UInt32?
   @Option(help: "Write the file with which 'yilian verify' compares documents with each version.")
   var digests: String?
-  @Flag(help: "Only the facts: leave the sealed contents closed.")
+  @Flag(help: "Show only the unencrypted fields, and leave the encrypted contents closed.")
   var facts: Bool = false
   @Flag(help: .json) var json: Bool = false
 

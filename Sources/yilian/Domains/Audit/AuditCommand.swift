@@ -35,9 +35,12 @@ struct ExportAudit: AsyncParsableCommand {
   var records: [String] = []
   @Option(help: "The person's identity number, or a phone number or code that their account has.")
   var person: String?
-  @Option(help: "The unit's code.")
+  @Option(help: "The code of the employer or other organisation (单位编号).")
   var unit: String?
-  @Option(help: "A tag of the person or unit in hexadecimal, for a member without the index key.")
+  @Option(help: """
+    The pseudonym of the person or organisation in hexadecimal, for a member who cannot look it \
+    up.
+    """)
   var tag: [String] = []
   @Option(help: "The first year of the person's records. (default: 29 years ago)")
   var fromYear: UInt32?

@@ -60,7 +60,7 @@ struct ConsentDecision: ParsableArguments {
   var number: String
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var staff: StaffOption
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
+  @Option(help: "The reason, for the record's history. It is kept for ever: name no person.")
   var reason = ""
   @OptionGroup var options: CallOptions
 

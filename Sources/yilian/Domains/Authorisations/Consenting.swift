@@ -70,7 +70,10 @@ struct RequestAuthorisation: SessionCommand {
   @Option(help: "Ask this organisation for its members' records, instead of a person (保管单位).")
   var custodian = ""
   @Option(
-    help: "Approvals at the custodian before its consent, up to 4; 0 for its minimum (审批级数).")
+    help: """
+      Approvals at the organisation of --custodian before it consents, up to 4; 0 for its \
+      minimum (审批级数).
+      """)
   var levels: UInt32 = 0
   @Flag(help: .json) var json = false
 
@@ -102,7 +105,7 @@ struct AcceptAuthorisation: RegistrarCommand {
   var number: String
   @Option(help: "The person's identity number.")
   var person: String?
-  @Option(help: "The unit's code.")
+  @Option(help: "The code of the employer or other organisation (单位编号).")
   var unit: String?
   @Option(help: "Only this record, as KIND/NAME. Repeat it for others.")
   var record: [String] = []
@@ -145,7 +148,9 @@ struct GrantAuthorisation: AsyncParsableCommand {
   var grantee: String
   @OptionGroup var scope: ScopeOptions
   @OptionGroup var naming: NamingOption
-  @Option(help: "The method: face, carrier, sms, idCard or insuranceCode.")
+  @Option(help: """
+    The method: face, carrier (the phone company's register), sms, idCard or insuranceCode.
+    """)
   var means: String
   @Option(help: "At the counter, the organisation that checked.")
   var provider: String?

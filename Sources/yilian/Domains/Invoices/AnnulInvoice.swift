@@ -17,7 +17,7 @@ struct AnnulInvoice: LedgerCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The reason, for the voters.")
   var reason = "it is wrong"
-  @Option(help: "Hours for voting, at block time.")
+  @Option(help: "Hours for voting, by the chain's clock.")
   var deadline: UInt64 = 168
   @Flag(help: .json) var json = false
 

@@ -13,7 +13,7 @@ struct LockInvoice: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The purpose of the lock.")
   var purpose: String
-  @Option(help: "Minutes until the lock expires, at block time.")
+  @Option(help: "Minutes until the lock expires, by the chain's clock.")
   var minutes: UInt64 = 60
   @OptionGroup var genuineness: GenuinenessOptions
   @OptionGroup var crossing: CrossingOptions
@@ -56,7 +56,7 @@ struct PostInvoice: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "Amount in yuan, e.g. 120.50.")
   var amount: String
-  @Option(help: "The unit's own voucher number for this posting.")
+  @Option(help: "Your organisation's voucher number for this reimbursement (入账).")
   var posting: String
   @OptionGroup var genuineness: GenuinenessOptions
   @OptionGroup var crossing: CrossingOptions

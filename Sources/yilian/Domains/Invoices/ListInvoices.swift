@@ -20,7 +20,7 @@ struct ListInvoices: SessionCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The person's identity number, or a phone number or code that their account has.")
   var person: String?
-  @Option(help: "The unit's code.")
+  @Option(help: "The code of the employer or other organisation (单位编号).")
   var unit: String?
   @Option(help: "The year in which they were issued.")
   var year: UInt32

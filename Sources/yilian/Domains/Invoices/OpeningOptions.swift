@@ -8,7 +8,10 @@ struct OperatorOption: ParsableArguments {
   @Option(
     name: .customLong("operator"),
     help:
-      "The user who opens it: a staff number or a desk, not a person's name. (default: the member)")
+      """
+        The user who opens it: a staff number or a counter, not a person's name. (default: the \
+        member)
+        """)
   var name: String?
 
   func reason(_ purpose: String, by identity: Identity) -> AuthorisationReason {
@@ -20,7 +23,7 @@ struct OperatorOption: ParsableArguments {
 struct OpeningOptions: ParsableArguments {
   @Option(
     help:
-      "The purpose of opening the sealed content, for the invoice's trail. (default: the command)")
+      "Why you open the encrypted content; the record's history keeps it. (default: the command)")
   var purpose: String?
   @OptionGroup var person: OperatorOption
 

@@ -19,7 +19,7 @@ struct ShareInvoices: SessionCommand {
 
   @Argument(help: "The invoice's code (票据代码) and number (票据号码).")
   var invoice: [String] = []
-  @Option(help: "Share all invoices recorded from this position of the log on.")
+  @Option(help: "Share all invoices from this position of the chain's log on; 0 is the first.")
   var from: UInt64?
   @Flag(help: "Report the status of invoices that were shared before, without their files.")
   var status = false

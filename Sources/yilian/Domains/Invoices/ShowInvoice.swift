@@ -34,7 +34,7 @@ struct ShowInvoice: LedgerCommand {
   @Option(help: "Write its further files, such as prints, to this folder (with --as).")
   var files: String?
 
-  @Flag(help: "Only the facts: leave the sealed content closed.")
+  @Flag(help: "Show only the unencrypted fields, and leave the encrypted content closed.")
   var facts = false
 
   @Flag(help: .json) var json = false
@@ -125,7 +125,10 @@ struct AuthenticateInvoice: AsyncParsableCommand {
   @Option(help: "The amount (金额) in yuan.")
   var amount: String
 
-  @Option(help: "The member to ask if this one cannot compare check codes. (default: the owner)")
+  @Option(help: """
+    The member to ask if this one lacks the chain's index key, which compares check codes. \
+    (default: the owner)
+    """)
   var keeper: String?
 
   @OptionGroup var opening: OpeningOptions

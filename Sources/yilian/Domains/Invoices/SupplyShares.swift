@@ -5,7 +5,7 @@ internal import Workflows
 struct SupplyShares: SessionCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "supply",
-    abstract: "States the fund's share of the member's invoices from a chain of commit 4ac7929.",
+    abstract: "States the fund's share of the member's invoices from a chain of release 0.2.0.",
     discussion: """
       That chain kept the share only in the sealed file, so its successor refuses postings until \
       the owner has run this. It opens each file, which the invoice's trail shows. You can repeat \

@@ -8,7 +8,7 @@ internal import Workflows
 struct CalculationOptions: ParsableArguments {
   @Option(help: "A catalogue in the place of those in force, as REGION:NUMBER; repeatable.")
   var catalogue: [String] = []
-  @Option(help: "The publication with the meanings of the institution's own codes: REGION:NUMBER.")
+  @Option(help: "The published table that maps the institution's own item codes: REGION:NUMBER.")
   var codes: [String] = []
   @Option(help: "A policy in the place of those in force, as REGION:NUMBER/CODE of its benefit.")
   var policy: [String] = []
@@ -71,7 +71,7 @@ struct CorrectClaim: SessionCommand {
   @OptionGroup var terms: CalculationOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var why: ReasonOptions
-  @Flag(help: "Only show the difference: no claim is made (预演).")
+  @Flag(help: "A dry run (预演): shows the difference, and makes no claim.")
   var rehearse: Bool = false
   @Flag(help: .json) var json: Bool = false
 

@@ -25,9 +25,12 @@ struct CompareChain: LedgerCommand {
   var chainNode: String?
   @Option(help: "An invoice to stop, as CODE:NUMBER. Repeatable.")
   var stop: [String] = []
-  @Option(help: "A hold to end without a comparison, as the list names it.")
+  @Option(
+    help: """
+      A bank or neighbour whose money stops waiting without a comparison, as the command lists it.
+      """)
   var waive: String?
-  @Option(help: "Hours for voting, at block time.")
+  @Option(help: "Hours for voting, by the chain's clock.")
   var deadline: UInt64 = 168
   @Flag(help: .json) var json: Bool = false
 

@@ -8,7 +8,10 @@ struct DifferencesOption: ParsableArguments {
   @Flag(help: "Approve the claim despite the differences shown.")
   var despiteDifferences: Bool = false
   @Option(
-    help: "With that and a --reason: also pass the objections that need this institution's code.")
+    help: """
+      With --despite-differences and --reason: also pass the objections that name this \
+      institution's code.
+      """)
   var institution: [String] = []
 
   func added(to decision: Decision) -> Decision {

@@ -140,9 +140,9 @@ struct SetBudget: AsyncParsableCommand {
   var total: Yuan
   @Option(parsing: .upToNextOption, help: "Yuan for each of the four quarters.")
   var quarters: [Yuan] = []
-  @Option(help: "Yuan below which a single payment is marked (with --most).")
+  @Option(help: "A single payment below this many yuan is marked for the reviewers (with --most).")
   var least: Yuan?
-  @Option(help: "Yuan above which a single payment is marked.")
+  @Option(help: "A single payment above this many yuan is marked for the reviewers.")
   var most: Yuan?
   @OptionGroup var why: ReasonOptions
   @OptionGroup var options: CallOptions

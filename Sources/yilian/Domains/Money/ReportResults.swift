@@ -22,7 +22,9 @@ struct ReportResults: AsyncParsableCommand {
   var file: String?
   @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The 'payment.result' that has the file, as CHANNEL:SEQUENCE.")
+  @Option(help: """
+    The message 'payment.result' from the bank's chain that has the file, as CHANNEL:SEQUENCE.
+    """)
   var packet: PacketName?
   @Flag(help: "Take a file that names no batch as the answer to this one.")
   var withoutNumber = false

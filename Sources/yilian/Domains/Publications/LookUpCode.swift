@@ -56,7 +56,7 @@ struct DivideInvoice: LedgerCommand {
   var file: String
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var dialects: DialectOptions
-  @Option(help: "The publication with the meanings of the institution's own codes: REGION:NUMBER.")
+  @Option(help: "The published table that maps the institution's own item codes: REGION:NUMBER.")
   var codes: String?
   @Option(help: "The policy: REGION:NUMBER and the code of its benefit, separated by a slash.")
   var policy: String?
@@ -66,7 +66,10 @@ struct DivideInvoice: LedgerCommand {
   var grade: String?
   @Option(help: "A group of the person (人员类别); repeat it for several.")
   var group: [String] = []
-  @Option(help: "The region of care (就医地): local, filed or unfiled.")
+  @Option(help: """
+    Where the care was given (就医地): local, filed (elsewhere, with a registration 备案) or unfiled \
+    (elsewhere, without one).
+    """)
   var place: String?
   @Option(help: "The eligible yuan of the year's earlier visits of this kind of care.")
   var earlier: Yuan?

@@ -32,7 +32,11 @@ struct Publish: AsyncParsableCommand {
 
   @OptionGroup var name: RecordName<Publications>
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The sort of publication: policy, catalogue, style, rule, codes or plan.")
+  @Option(help: """
+    What is published: a benefit policy, a catalogue of covered items, a print style, a rule \
+    with thresholds, a hospital's own codes, or a plan for payment by points. Write policy, \
+    catalogue, style, rule, codes or plan.
+    """)
   var sort: String
   @Option(help: "The title (标题).")
   var title: String

@@ -17,7 +17,7 @@ struct SetThreshold: RecordCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The first day on which it holds, yyyymmdd.")
   var from: UInt32
-  @Option(help: "The upper limit, in yuan.")
+  @Option(help: "The amount at which the threshold lies, in yuan.")
   var most: Yuan
   @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions

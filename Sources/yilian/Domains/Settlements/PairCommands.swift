@@ -102,7 +102,7 @@ struct UploadSettlement: RecordCommand {
   @OptionGroup var name: RecordName<Settlements>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "Free the share again, after the settlement was revoked.")
+  @Flag(help: "Frees the funds' part of the invoice again, after the settlement was revoked.")
   var revoke: Bool = false
   @Flag(help: .json) var json: Bool = false
 

@@ -39,7 +39,7 @@ struct IssueGap: RecordCommand {
   @Flag(help: "Share the gap that premiums and interest leave, without subsidies.")
   var own: Bool = false
   @OptionGroup var terms: StatementOptions
-  @Flag(help: "Only check whether the contract would accept it: nothing is submitted (预演).")
+  @Flag(help: "A dry run (预演): checks whether the ledger would accept it, and submits nothing.")
   var rehearse: Bool = false
   @Flag(help: .json) var json: Bool = false
 

@@ -21,8 +21,9 @@ struct IssueStatement: RecordCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(
     help: """
-      The sort: ledger, paymentForm, fundReport, collection, gap, gapShare, finding, grouping, \
-      list or handOver.
+      The kind of statement: ledger (an institution's year), paymentForm, fundReport, collection \
+      (premiums), gap (a fund's deficit), gapShare, finding (audit deductions), grouping (stays \
+      by DRG or DIP group), list or handOver (of archives).
       """)
   var sort: String
   @Option(help: "The month that it is about, yyyymm.")
@@ -65,11 +66,11 @@ struct StatementOptions: ParsableArguments {
   @Option(help: "The kind of insurance (险种), such as 310.")
   var insurance: String
   @Option(
-    help: "The last day for an answer, yyyymmdd: 3 to 365 days from today. A ledger has none.")
+    help: "The last day for an answer, yyyymmdd: 3 to 365 days from today. --sort ledger has none.")
   var due: String?
   @Flag(help: "Replace the figures of this statement, after it was disputed.")
   var update: Bool = false
-  @Option(name: .customLong("operator"), help: "The user who issues it: staff:NUMBER or a desk.")
+  @Option(name: .customLong("operator"), help: "The user who issues it: staff:NUMBER or a counter.")
   var person: String?
 
   func dueDay() throws -> CalendarDate { try Self.day(due) }

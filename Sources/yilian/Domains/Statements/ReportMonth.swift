@@ -25,7 +25,7 @@ struct ReportMonth: SessionCommand {
   @Option(help: "The last day for an answer, yyyymmdd. (default: in ten days)")
   var due: String?
   @OptionGroup var staff: StaffOption
-  @Flag(help: "Show the figures, and issue nothing (预演).")
+  @Flag(help: "A dry run (预演): shows the figures, and issues nothing.")
   var rehearse: Bool = false
   @Flag(help: .json) var json: Bool = false
 

@@ -51,7 +51,7 @@ export const ofOtherKind = (name) => verdict('wait',
 
 /** @param {string} name @param {string} asset */
 export const onlyIfLegacy = (name, asset) => verdict('wait',
-  t('只有这条链仍用旧程序（4ac7929）时，证明才成立。', 'It holds only if the chain runs the programs of 4ac7929.'),
+  t('只有这条链仍用旧程序（0.2.0 版）时，证明才成立。', 'It holds only if the chain runs release 0.2.0.'),
   named(name), t('请向链的运营方核实；否则它是伪造的。它声称不存在的记录：',
     "Ask the chain's administrators; otherwise it is forged. It claims the absence of "),
   h('code', asset));

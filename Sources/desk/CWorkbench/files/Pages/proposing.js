@@ -1,4 +1,4 @@
-// Proposes a joint decision. Changes that bring keys or certificates need the command line.
+// Proposes a joint decision. It offers five kinds, and all others need the command line.
 
 import { call, randomName } from '../api.js';
 import { h } from '../dom.js';
@@ -72,5 +72,6 @@ function proposalDialog([title, question, change]) {
 export const proposeButton = () => button(t('发起提案', 'Propose'), () => dialog(
   t('提议什么？', 'What do you propose?'),
   h('div.actions', sorts().map((sort) => button(sort[0], () => proposalDialog(sort)))),
-  note(t('增加成员、节点或通道要带密钥，请管理员用 ', 'New members, nodes and channels bring keys: use '),
+  note(t('其他变更，如增加成员、节点或通道，请管理员用 ',
+    'For other changes, such as new members, nodes and channels, use '),
     h('code', 'yilian governance propose'))), { look: 'main' });
