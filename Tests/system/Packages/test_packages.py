@@ -211,7 +211,9 @@ class Debian(Installed):
         said = run("yilian-demo", "--workbench", "--verbose", cwd=self.folder)
         for words in ("for this visit", "stopped: invoice", "reimbursed since", "proved: 44"):
             self.assertIn(words, said)
-        self.assertIn("proved: a month of invoices", said)
+        for words in ("node-3  down", "re-encrypted", "PROVEN    'archive/", "NOT PROVEN"):
+            self.assertIn(words, said)
+        self.assertIn("proved: three of four validators", said)
         with build_opener(ProxyHandler({})).open(said.split()[-1], timeout=60) as page:
             self.assertIn(b"<html", page.read())
 
