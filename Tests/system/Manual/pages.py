@@ -8,6 +8,8 @@ OF_MACHINES = [
 ]
 # Workbench/first_day.py runs this page's commands.
 OF_FIRST_DAY = "README.md"
+# scripts/test-container runs this page's commands.
+OF_CONTAINER = "docs/operating/container.md"
 
 
 def with_commands(root):
@@ -20,4 +22,5 @@ def with_commands(root):
 
 
 def for_one_shell(root):
-    return [page for page in with_commands(root) if page not in [OF_FIRST_DAY, *OF_MACHINES]]
+    others = [OF_FIRST_DAY, OF_CONTAINER, *OF_MACHINES]
+    return [page for page in with_commands(root) if page not in others]

@@ -14,7 +14,8 @@ END = b"\n\0"
 class Shell:
     """Bash in new namespaces. All that it started ends with it, nodes included."""
 
-    def __init__(self, folder, programs):
+    def __init__(self, folder, programs, seconds=COMMAND_SECONDS):
+        self.seconds = seconds
         namespaces = ["--net", "--pid", "--mount-proc", "--kill-child"]
         if os.geteuid() != 0:
             namespaces.append("--map-root-user")
@@ -41,7 +42,7 @@ class Shell:
     def run(self, command):
         """Returns exit code and output. The code is None if the command or the shell is lost."""
         self.process.stdin.write(f"{{ {command}\n}} </dev/null; printf '\\0%d\\n\\0' $?\n".encode())
-        seconds = TRIAL_SECONDS if "network trial" in command else COMMAND_SECONDS
+        seconds = TRIAL_SECONDS if "network trial" in command else self.seconds
         deadline = time.monotonic() + seconds
         printed = b""
         while not printed.endswith(END):

@@ -111,7 +111,8 @@ class Others(unittest.TestCase):
         named = subprocess.check_output(["bash", "-c", f"echo {' '.join(words)}"], text=True)
         shown = [page for page in files("*.md") if "```console" in Path(page).read_text("utf-8")]
         english = [page for page in shown if not re.search(r"\bzh\b", page)]
-        self.assertCountEqual([selection.pages.OF_FIRST_DAY, *named.split()], english)
+        apart = [selection.pages.OF_FIRST_DAY, selection.pages.OF_CONTAINER]
+        self.assertCountEqual([*apart, *named.split()], english)
 
     def test_each_check_of_the_releases_has_exactly_one_stage(self):
         sys.path.append("Tests/system/Released")

@@ -169,7 +169,10 @@ FLOWS = {"flow-costs": ["flow_costs.", "flow_aged."], "flows": [""]}
 WALKTHROUGHS = "Tests/system/Manual/walkthroughs"
 PAGES = {
     "manual": [f"{WALKTHROUGHS}/one-invoice.md", "docs/guides/claims.md"],
-    "manual-nations": ["docs/start.md", f"{WALKTHROUGHS}/hub.md", f"{WALKTHROUGHS}/application.md"],
+    "manual-nations": [
+        *("docs/start.md", "docs/operating/first-network.md"),
+        *(f"{WALKTHROUGHS}/hub.md", f"{WALKTHROUGHS}/application.md"),
+    ],
     "manual-guides": [""],
 }
 

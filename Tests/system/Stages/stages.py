@@ -240,6 +240,10 @@ class Tiers:
         operations = Stage("operations", ["scripts/test-operations", self.programs], NETWORKS)
         manuals = selection.pages.OF_MACHINES
         yield from watching((*COMMANDS, *manuals, "Tests/system/Operations/"), operations)
+        # It has the machine's network: apt fetches the image's packages.
+        container = Stage("container", ["scripts/test-container", self.programs], NATION)
+        page = selection.pages.OF_CONTAINER
+        yield from watching((*COMMANDS, page, "Tests/system/Container/"), container)
         rig = (*NODE, "Sources/runtime/", "Tests/system/Monitoring/")
         yield from watching((*rig, "packaging/monitoring/"), self.suite("monitoring", "monitoring"))
         buckets = self.suite("buckets", "buckets")
@@ -250,7 +254,8 @@ class Tiers:
         """These need builds of their own, or are larger forms of other stages' tests."""
         programs = Path(".build/release").absolute()
         demo = isolated(f"YILIAN_PROGRAMS={programs}", "YILIAN_FILES=.", "packaging/demo")
-        packages = "scripts/package && scripts/test-packages .build/packages"
+        tests = (f"scripts/test-{name} .build/packages" for name in ("packages", "container"))
+        packages = " && ".join(["scripts/package", *tests])
         optimised = [
             self.live_counts("release-counts", programs, "release"),
             Stage("release-demo", [*demo, "--verbose"], NATION),
