@@ -157,6 +157,16 @@ class Stories(Story):
         second.presses("Post")
         second.sees("invoice.exceeds_remaining", "¥131.81 is too much: ¥31.81 of ¥292.90 remain.")
         second.does_not_see("29290")
+        for code, field, value, shown in [
+            ("claim.other_debt", "claim/46:7", "100", ["claim/46:7", "¥1.00"]),
+            ("a.b", "granted_fen", "0 for 2 invoices", ["granted", "¥0.00 for 2 invoices"]),
+            ("statement.sums_differ", "lines", "310 5, not 6", ["lines", "310 ¥0.05, not ¥0.06"]),
+            ("record.malformed", "shares_fen", "3", ["shares_fen", "3"]),
+        ]:
+            said = second.page.evaluate(
+                "async (problem) => (await loadModule('api.js')).refusedFields(problem)",
+                {"code": code, "field": field, "value": value})
+            self.assertEqual(said, shown)
         expect(second.front.get_by_role("alert")).to_be_focused()
         second.was_answered(409)
         second.inspect("refusal")
