@@ -69,9 +69,7 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
 
   @Option(
     name: .customLong("as"),
-    help: """
-      The member of the chain whose key signs, such as insurance (with --dir).
-      """)
+    help: "The member of the chain as whom you act, such as insurance (with --dir).")
   var member: String?
 
   /// A missing chain is refused on first use, because an empty template needs none.

@@ -73,7 +73,9 @@ extension VerifiedBundle {
       return [name, RecordNumber.hashedName(of: name)].contains(value.asset.key)
     }
     guard isThere else {
-      throw Failure.refused("NOT PROVEN: the proof has no record \(written.quoted)")
+      throw Failure.refused(
+        "NOT PROVEN: the proof has no record \(written.quoted). Write REGION:NUMBER or "
+          + "CODE:NUMBER, with the number exactly as it was recorded")
     }
   }
 

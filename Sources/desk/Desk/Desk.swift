@@ -51,7 +51,9 @@ public final class Desk: Service {
   let clock: ProgramClock
   /// Milliseconds since 1970.
   var nowMs: @Sendable () -> UInt64 { clock.nowMs }
-  /// Knows the dialects of the configuration.
+  /// Those of the configuration.
+  let dialects: [Dialect]
+  /// Knows these dialects.
   let invoices: InvoiceParser
   /// The service that checks identities, if the configuration names one.
   let provider: IdentityProvider?
@@ -95,8 +97,8 @@ public final class Desk: Service {
     let homes = bureau == nil ? configuration.posts ?? [] : []
     (self.home, self.configuration, self.logger) = (home, configuration, logger)
     self.clock = clock
-    invoices = InvoiceParser(
-      dialects: try (configuration.dialects ?? []).map { try Dialect(file: home.resolving($0)) })
+    dialects = try (configuration.dialects ?? []).map { try Dialect(file: home.resolving($0)) }
+    invoices = InvoiceParser(dialects: dialects)
     for hook in configuration.webhooks ?? [] { try hook.check(home: home) }
     try configuration.checkAddresses(home: home)
     do { try configuration.rules.check() } catch {

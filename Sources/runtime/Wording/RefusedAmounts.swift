@@ -9,11 +9,14 @@ package enum RefusedAmounts {
   /// The refusals that have amounts under a field of another name, by the ends of their codes.
   private static let reasons: [String] = [
     ".sums_differ", ".other_amount", ".other_debt", ".not_posted", ".over_recovered",
-    ".same_treatment", ".exceeds_invoice", ".share_outside",
+    ".same_treatment", ".exceeds_invoice", ".share_outside", ".posted_in_full",
   ]
-  private static let fieldsWithAmounts: [String] = ["recovery", "facts.assessment"]
-  /// Lists of amounts, which are refused for their length.
-  private static let lists: [String] = ["shares_fen", "facts.quarter_fen"]
+  /// The fields without a unit whose amount can be out of range, by the ends of their names.
+  private static let bounded: [String] = ["facts", "assessment", ".limit", ".least", ".most"]
+  /// Lists of amounts, which are refused for their length. A desk writes them in camel case.
+  private static let lists: [String] = [
+    "shares_fen", "sharesFen", "facts.quarter_fen", "facts.quarterFen",
+  ]
 
   /// A refusal's field and value for whoever reads now. The field loses its unit with the value.
   package static func shown(code: String, field: String, value: String) -> (
@@ -45,11 +48,16 @@ package enum RefusedAmounts {
   }
 
   private static func hasAmounts(code: String, field: String, value: String) -> Bool {
-    if code == "record.malformed", lists.contains(field) { return false }
-    if code == "message.no_decision" { return value.contains(" has ") }
-    if value.hasPrefix("share count ") { return false }
-    return unit(of: field) != nil || fieldsWithAmounts.contains(field)
-      || reasons.contains(where: code.hasSuffix)
+    let hasUnit = unit(of: field) != nil
+    switch code {
+    case "record.malformed":
+      return !lists.contains(field) && (hasUnit || bounded.contains(where: field.hasSuffix))
+    case "record.in_use": return field == "recovery"
+    case "message.no_decision": return value.contains(" has ")
+    case "statement.sums_differ": return !value.contains(" count ")
+    case "fund.sums_differ": return !value.contains(" of ")
+    default: return hasUnit || reasons.contains(where: code.hasSuffix)
+    }
   }
 
   private static func unit(of field: String) -> String? {

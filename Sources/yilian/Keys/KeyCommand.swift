@@ -23,7 +23,7 @@ extension KeyCommand {
     @Argument(help: "The node's or member's name.")
     var name: String
 
-    @Option(help: "Cryptography: sm, intl or nist.")
+    @Option(help: "Cryptography: sm (SM2, SM3, SM4), intl (Ed25519) or nist (P-256, AES).")
     var suite = "sm"
 
     @Option(help: "The key file to create; it must not exist.")

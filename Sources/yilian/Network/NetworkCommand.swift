@@ -34,7 +34,9 @@ extension NetworkCommand {
     @Option(help: "Observers: nodes that follow without a vote, 0 to 64. (default: 0)")
     var observers: Int?
 
-    @Option(help: "Cryptography: sm, intl or nist. (default: sm)")
+    @Option(help: """
+      Cryptography: sm (SM2, SM3, SM4), intl (Ed25519) or nist (P-256, AES). (default: sm)
+      """)
     var suite: String?
 
     @Option(help: "The chain's name. (default: province)")

@@ -18,7 +18,7 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "show",
-      abstract: "Shows a record, proven; with --as MEMBER its sealed contents as well.",
+      abstract: "Shows a record, proven; with --as MEMBER its encrypted contents as well.",
       discussion: """
         Each access to sealed contents is an event in the record's trail, with --purpose and \
         --operator.

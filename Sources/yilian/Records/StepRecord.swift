@@ -139,7 +139,7 @@ struct AnnulRecord<Kind: RecordDomain>: AsyncParsableCommand {
 struct AddRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
-      commandName: "add-reader", abstract: "Lets another member read the sealed content.")
+      commandName: "add-reader", abstract: "Lets another member read the encrypted content.")
   }
 
   @OptionGroup var name: RecordName<Kind>
@@ -161,7 +161,7 @@ struct RemoveRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "remove-reader",
-      abstract: "Revokes a member's right to read the sealed content.")
+      abstract: "Revokes a member's right to read the encrypted content.")
   }
 
   @OptionGroup var name: RecordName<Kind>

@@ -11,7 +11,7 @@ internal import Workflows
 struct SendDocument: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "document",
-    abstract: "Sends a sealed document or query, such as voucher.report or policy.query.")
+    abstract: "Sends an encrypted document or query, such as voucher.report or policy.query.")
 
   @Argument(help: "The type of the message.")
   var type: String

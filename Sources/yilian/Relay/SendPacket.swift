@@ -7,7 +7,8 @@ internal import Workflows
 
 struct SendPacket: SessionCommand {
   static let configuration = CommandConfiguration(
-    commandName: "send", abstract: "Sends a sealed notice to a member of the channel's other chain."
+    commandName: "send",
+    abstract: "Sends an encrypted notice to a member of the channel's other chain."
   )
 
   @OptionGroup var connection: ConnectionOptions
@@ -23,7 +24,7 @@ struct SendPacket: SessionCommand {
   var matter = "notice"
   @Option(help: "The purpose, in a sentence.")
   var purpose = "information"
-  @Option(help: "The regulation or agreement that allows sending it.")
+  @Option(help: "A name of your choice for the regulation or agreement that allows sending it.")
   var policy = "default"
   @Option(help: "Seconds within which it must be received.")
   var timeoutSeconds: UInt64 = 3_600

@@ -28,7 +28,7 @@ struct TracePacket: LedgerCommand {
   @OptionGroup var otherChain: OtherChainOptions
   @OptionGroup var direction: DirectionOptions
 
-  @Option(help: "Write the self-contained proof here; check it with 'yilian packet verify'.")
+  @Option(help: "Write the proof of both chains here; check it offline with 'yilian verify'.")
   var bundle: String?
 
   @Flag(help: .json) var json = false

@@ -19,6 +19,9 @@ struct TrialCommand: AsyncParsableCommand {
       paid, so that every queue has work. Running it again records nothing twice.
       """)
 
+  private static let usualVisits: Int = 35
+  private static let possibleVisits: ClosedRange<Int> = 25...5_000
+
   @Option(
     name: .customLong("dir"), help: "The network's folder. (default: YILIAN_DIR, or else nation)")
   var folder: String?
@@ -29,8 +32,10 @@ struct TrialCommand: AsyncParsableCommand {
   @Option(help: "Port of the first node's client API; the others follow.")
   var basePort: Int = 7_100
 
-  @Option(help: "The month's visits to hospitals: 25 to 5000.")
-  var visits: Int = 35
+  @Option(
+    help: "The month's visits to hospitals: 25 to 5000. (default: 35, or as many as the folder has)"
+  )
+  var visits: Int?
 
   @Option(help: "The protocol version: a trial pays claims, so only the newest is accepted.")
   var rulesVersion: UInt64?
@@ -41,13 +46,12 @@ struct TrialCommand: AsyncParsableCommand {
       """)
   var allSafeguards: Bool = false
 
-  /// Never the folder of the packages' services, which holds a live bureau.
+  /// Unlike other commands, it does not look for a bureau in the folder of the packages' services.
   var dir: String { folder ?? FolderOption.inEnvironment ?? "nation" }
 
   func validate() throws {
-    guard (25...5_000).contains(visits) else {
-      throw ValidationError("--visits is \(visits): use 25 to 5000.")
-    }
+    guard let visits, !Self.possibleVisits.contains(visits) else { return }
+    throw ValidationError("--visits is \(visits): use 25 to 5000.")
   }
 
   func run() async throws {
@@ -65,12 +69,11 @@ struct TrialCommand: AsyncParsableCommand {
         try await perform("network create", "--manifest", manifest, "--base-port", "\(basePort)")
       }
     }
-    let month = SampleMonth(before: today(), visits: visits)
+    let (month, sample) = try sampleMonth()
     let bureau = TrialBureau(of: month, in: dir)
     if isNew { try bureau.addAuditor() }
     try await Terminal.quietly { try await perform("network start") }
     for chain in ["hainan", "beijing"] { try await requireUpgraded(chain) }
-    let sample = URL(filePath: dir).appending(path: "sample/\(month.firstDay.number / 100)")
     Terminal.progress("handing in last month's invoices, settlements and applications")
     try await Terminal.quietly { try await load(month, through: sample) }
     Terminal.progress("reviewing and paying some claims")
@@ -82,6 +85,22 @@ struct TrialCommand: AsyncParsableCommand {
     Terminal.progress("")
     Terminal.print(summary ?? "Ready, with invented data.")
     try bureau.printWaysIn()
+  }
+
+  /// Last month, and the folder of its files. The visits' days depend on their number, so a month
+  /// that the folder has already keeps its number.
+  private func sampleMonth() throws -> (month: SampleMonth, sample: URL) {
+    let day = today()
+    let asked = SampleMonth(before: day, visits: visits ?? Self.usualVisits)
+    let sample = URL(filePath: dir).appending(path: "sample/\(asked.firstDay.number / 100)")
+    let invoices = try? FileManager.default.contentsOfDirectory(atPath: sample.path + "/invoices")
+    let written = invoices?.count { $0.hasSuffix(".xml") } ?? 0
+    guard Self.possibleVisits.contains(written) else { return (asked, sample) }
+    if let visits, visits != written {
+      throw Failure.usage(
+        "--visits is \(visits), but \(dir) has \(written): leave it out, or choose another --dir")
+    }
+    return (SampleMonth(before: day, visits: written), sample)
   }
 
   private func requireNewestRules(in manifest: String) throws {

@@ -109,7 +109,7 @@ class WholeJob(Stories):
 
         compared = {"agree": 47, "differ": 1, "notCompared": 0}
         eventually(lambda: pairs() == compared)
-        self.nation.yilian("", "network", "trial", "--visits", 50)
+        self.nation.yilian("", "network", "trial")
         self.assertEqual(pairs(), compared)
 
     def test_2_each_applicant_of_a_batch_learns_the_own_result(self):

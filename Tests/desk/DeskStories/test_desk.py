@@ -142,6 +142,12 @@ class Records(unittest.TestCase):
         self.assertEqual((second["code"], second["field"]), ("invoice.exceeds_remaining", "amountFen"))
         self.assertRegex(second["remedy"], "[一-龥]")
 
+    def test_an_invoice_of_a_day_to_come_is_noted_as_on_the_command_line(self):
+        _, file = new_invoice()
+        ahead = re.sub(rb"<IssueDate>\d{4}", b"<IssueDate>2095", file)
+        row, = finance.done("/v1/invoice", ahead)["records"]
+        self.assertIn("later than the day of reading", " ".join(row["notes"]))
+
     def test_a_layout_file_has_the_same_bytes_each_time_and_leads_back_to_its_invoice(self):
         key = recorded()
         for form in ("pdf", "ofd"):

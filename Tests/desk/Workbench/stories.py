@@ -161,7 +161,9 @@ class Stories(Story):
             ("claim.other_debt", "claim/46:7", "100", ["claim/46:7", "¥1.00"]),
             ("a.b", "granted_fen", "0 for 2 invoices", ["granted", "¥0.00 for 2 invoices"]),
             ("statement.sums_differ", "lines", "310 5, not 6", ["lines", "310 ¥0.05, not ¥0.06"]),
-            ("record.malformed", "shares_fen", "3", ["shares_fen", "3"]),
+            ("record.malformed", "sharesFen", "3", ["sharesFen", "3"]),
+            ("fund.sums_differ", "payments", "3 of 2", ["payments", "3 of 2"]),
+            ("invoice.posted_in_full", "postings", "a 1, b 2", ["postings", "a ¥0.01, b ¥0.02"]),
         ]:
             said = second.page.evaluate(
                 "async (problem) => (await loadModule('api.js')).refusedFields(problem)",

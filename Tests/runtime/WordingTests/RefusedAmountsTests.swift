@@ -36,6 +36,11 @@ import Testing
         "message.no_decision: packet.body is '77 for 100, 46:1 has 200'",
         "message.no_decision: packet.body is '77 for 1.00 yuan, 46:1 has 2.00 yuan'"
       ),
+      (
+        "invoice.posted_in_full: postings is 'the pooled fund 16109, 460100 13181'",
+        "invoice.posted_in_full: postings is 'the pooled fund 161.09 yuan, 460100 131.81 yuan'"
+      ),
+      ("record.malformed: assessment is '-1'", "record.malformed: assessment is '-0.01 yuan'"),
       ("a.b: grantedFen is '1.00 → 2.00'", "a.b: granted is '1.00 → 2.00'"),
     ])
   func converted(stated: String, shown: String) {
@@ -48,6 +53,8 @@ import Testing
     arguments: [
       "record.malformed: shares_fen is '3'", "record.malformed: facts.quarter_fen is '5'",
       "statement.sums_differ: facts.lines is 'share count 9000, not 10000'",
+      "statement.sums_differ: facts.lines is 'total count 5, not 4'",
+      "fund.sums_differ: payments is '3 of 2'", "record.malformed: sharesFen is '3'",
       "message.no_decision: packet.body is '20250101'", "record.stale: version is '12'",
       "the file is '100': choose another", " is '1'",
     ])

@@ -34,16 +34,22 @@ export class Problem extends Error {
 
 /** The ledger states amounts in fen. These refusals have some, whatever their field. */
 const WITH_AMOUNTS = new RegExp('\\.(sums_differ|other_amount|other_debt|not_posted|over_recovered'
-  + '|same_treatment|exceeds_invoice|share_outside)$');
+  + '|same_treatment|exceeds_invoice|share_outside|posted_in_full)$');
 const UNIT = /[_.]fen$|Fen$/;
 /** A number, but not the first of `2 invoices`, `3 for 24580` or `310 24580`. */
 const AMOUNT = /(^| )(-?\d+)(?=,|$| (?!invoices|-?\d+(,|$)|for -?\d+(,|$)))/g;
 
 function hasAmounts({ code, field, value }) {
-  if (code === 'record.malformed' && ['shares_fen', 'facts.quarter_fen'].includes(field)) return false;
-  if (code === 'message.no_decision') return value.includes(' has ');
-  if (value.startsWith('share count ')) return false;
-  return UNIT.test(field) || ['recovery', 'facts.assessment'].includes(field) || WITH_AMOUNTS.test(code);
+  switch (code) {
+    case 'record.malformed':
+      return !/(shares|quarter)(_f|F)en$/.test(field)
+        && (UNIT.test(field) || /(facts|assessment|\.limit|\.least|\.most)$/.test(field));
+    case 'record.in_use': return field === 'recovery';
+    case 'message.no_decision': return value.includes(' has ');
+    case 'statement.sums_differ': return !value.includes(' count ');
+    case 'fund.sums_differ': return !value.includes(' of ');
+    default: return UNIT.test(field) || WITH_AMOUNTS.test(code);
+  }
 }
 
 /** A refusal's field and value for its small line, by the rule of `RefusedAmounts` in Swift. */

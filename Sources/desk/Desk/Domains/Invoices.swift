@@ -13,9 +13,11 @@ internal import Workflows
 extension Importer {
   static let invoices = Importer(roles: InvoiceContract.contract.method("putBlue")?.roles ?? []) {
     list, ledger, desk, call in
+    // It notes the days that lie ahead, so it cannot outlive today.
+    let parser = InvoiceParser(dialects: desk.dialects, today: desk.today)
     let recorder = try await InvoiceRecorder(
       ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.person,
-      parser: desk.invoices, signers: ledger.invoiceSigners(), nowMs: desk.nowMs)
+      parser: parser, signers: ledger.invoiceSigners(), nowMs: desk.nowMs)
     var rows: [ImportRow] = []
     try await recorder.record(list.files) { rows += $0 }
     for row in rows {

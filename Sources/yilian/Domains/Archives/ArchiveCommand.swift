@@ -35,7 +35,7 @@ extension Archives: ImportedDomain {
     var about: String?
     @Flag(help: "Check them for filing (四性检测), and record the outcome.")
     var checked = false
-    @Flag(help: "You have opened the documents whose form no reader here examines.")
+    @Flag(help: "You have checked by hand the files that Yilian cannot read, such as recordings.")
     var viewed: Bool = false
 
     var reading: Reading {

@@ -55,11 +55,11 @@ struct CheckArchive: SessionCommand {
   var folder: String?
   @Option(help: "The stage: filing, transfer or preservation.")
   var stage: String = "filing"
-  @Option(help: "Codes of problems, such as 1-3.")
+  @Option(help: "The codes of the failed items in DA/T 70, such as 1-3.")
   var problem: [String] = []
-  @Option(help: "The check that failed: authentic, complete, usable or secure.")
+  @Option(help: "Record this property as failed: authentic, complete, usable or secure.")
   var not: [String] = []
-  @Flag(help: "You have opened the documents whose form no reader here examines.")
+  @Flag(help: "You have checked by hand the files that Yilian cannot read, such as recordings.")
   var viewed: Bool = false
   @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions

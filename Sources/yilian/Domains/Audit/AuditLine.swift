@@ -81,7 +81,9 @@ struct AuditLine: Encodable {
       (asset, operation) = (nil, "\(receipt.contract).\(receipt.method)")
       action = .refusal
       guard case .refused(let refused) = receipt.outcome else { return }
-      reason = "\(refused.code): \(refused.field) \(refused.value.quoted)"
+      let (field, value) = RefusedAmounts.shown(
+        code: refused.code, field: refused.field, value: refused.value)
+      reason = "\(refused.code): \(field) \(value.quoted)"
     }
   }
 

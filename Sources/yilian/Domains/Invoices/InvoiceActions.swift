@@ -51,7 +51,9 @@ struct UnlockInvoice: AsyncParsableCommand {
 
 struct PostInvoice: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "post", abstract: "Posts (books) a part or the whole of an invoice's amount.")
+    commandName: "post", abstract: """
+      Records a reimbursement (入账) of a part or the whole of an invoice.
+      """)
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "Amount in yuan, e.g. 120.50.")
@@ -129,7 +131,7 @@ struct ExchangePaper: AsyncParsableCommand {
 
 struct AuthoriseInvoice: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "authorise", abstract: "Lets another member read the sealed content.",
+    commandName: "authorise", abstract: "Lets another member read the encrypted content.",
     aliases: ["add-reader"])
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
@@ -151,7 +153,7 @@ struct AuthoriseInvoice: AsyncParsableCommand {
 
 struct RevokeInvoice: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "revoke", abstract: "Revokes a member's right to read the sealed content.",
+    commandName: "revoke", abstract: "Revokes a member's right to read the encrypted content.",
     aliases: ["remove-reader"])
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions

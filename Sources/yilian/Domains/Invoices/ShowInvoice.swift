@@ -12,7 +12,7 @@ internal import Workflows
 struct ShowInvoice: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "show",
-    abstract: "Shows an invoice, proven; with --as MEMBER its sealed content as well.",
+    abstract: "Shows an invoice, proven; with --as MEMBER its encrypted content as well.",
     discussion: """
       Each access to the sealed content is an event in the invoice's trail, with --purpose and \
       --operator.

@@ -21,7 +21,7 @@ struct IssueStatement: RecordCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(
     help: """
-      The kind of statement: ledger (an institution's year), paymentForm, fundReport, collection \
+      The kind of statement: ledger (an institution's sums), paymentForm, fundReport, collection \
       (premiums), gap (a fund's deficit), gapShare, finding (audit deductions), grouping (stays \
       by DRG or DIP group), list or handOver (of archives).
       """)
