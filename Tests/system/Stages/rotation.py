@@ -7,8 +7,9 @@ from pathlib import Path
 
 TABLE = Path(".ci/stages.tsv")
 HEADING = "stage\tCPU seconds\tnoted in round\twatched files then"
-# Seconds of CPU: the least that the oldest stages get, and the most with the changed ones.
-BY_AGE, IN_ALL = 15 * 60, 30 * 60
+# Seconds of CPU for the oldest stages, and for all. The latter keeps CI on two cores within an hour.
+BY_AGE = 8 * 60
+IN_ALL = 2 * BY_AGE
 COMMITS_PER_ROUND = 60
 
 
@@ -52,11 +53,15 @@ class Rotation:
     def choice(self, digests):
         """The reason for each chosen stage. `digests` has every slow stage."""
         chosen, seconds, changed = {}, 0, self.changed(digests)
+        is_by_age = True
         for name in sorted(digests, key=lambda name: (self.row(name).round, name)):
             cost = self.row(name).seconds
-            if seconds < BY_AGE:
+            fits = not chosen or seconds + cost <= IN_ALL
+            # A stage that does not fit is the first of the next round.
+            is_by_age = is_by_age and fits and seconds < BY_AGE
+            if is_by_age:
                 chosen[name] = "its turn"
-            elif name in changed and seconds + cost <= IN_ALL:
+            elif name in changed and fits:
                 chosen[name] = "changed"
             else:
                 continue

@@ -26,21 +26,29 @@ class Choice(unittest.TestCase):
                 digests = {name: str(now) if name in restless else "same" for name in NAMES}
                 chosen = turns.choice(digests)
                 spent = sum(turns.row(name).seconds for name in chosen)
-                self.assertLessEqual(spent, max(rotation.IN_ALL, rotation.BY_AGE + max(costs)))
+                self.assertLessEqual(spent, max(rotation.IN_ALL, *costs))
                 turns.advance(chosen, digests)
                 last |= dict.fromkeys(chosen, now)
                 self.assertLess(now - min(last.values()), longest_wait, last)
 
     def test_a_changed_stage_stays_due_until_it_fits(self):
-        costs = {"a": 900, "b": 900, "c": 10, "d": 800, "e": 800}
+        costs = {"a": 480, "b": 480, "c": 10, "d": 400, "e": 400}
         turns = Rotation(1, {name: Row(cost, 1, "old") for name, cost in costs.items()})
         digests = dict.fromkeys("abc", "old") | dict.fromkeys("de", "new")
         self.assertEqual(turns.choice(digests), {"a": "its turn", "d": "changed"})
         turns.advance("ad", digests)
         self.assertEqual(turns.choice(digests), {"b": "its turn", "e": "changed"})
 
+    def test_a_long_stage_waits_for_a_round_of_its_own(self):
+        costs = {"a": 400, "b": 1000, "c": 10}
+        turns = Rotation(1, {name: Row(cost, 1, "old") for name, cost in costs.items()})
+        digests = dict.fromkeys("abc", "old")
+        self.assertEqual(list(turns.choice(digests)), ["a"])
+        turns.advance("a", digests)
+        self.assertEqual(list(turns.choice(digests)), ["b"])
+
     def test_a_new_stage_comes_first(self):
-        turns = Rotation(5, {"a": Row(900, 1, "old"), "b": Row(900, 1, "old")})
+        turns = Rotation(5, {"a": Row(480, 1, "old"), "b": Row(480, 1, "old")})
         self.assertEqual(list(turns.choice(dict.fromkeys("abz", "old"))), ["z", "a"])
 
     def test_each_round_searches_new_seeds(self):
