@@ -1,6 +1,6 @@
 """A newcomer follows the README: its commands, the trial's tour, and the patient's page.
 
-With WORKBENCH_README=1 it replaces the README's pictures.
+With WORKBENCH_README=1 it replaces the pictures of the README and the guides.
 """
 
 import json
