@@ -94,7 +94,7 @@ def advance(turns, digests):
     print(f"Round {turns.round} begins: commit {rotation.TABLE}.")
 
 
-def run(scheduler, wanted, is_built):
+def run(scheduler, wanted, turns, is_built):
     """The source checks run beside the build, and all other stages after it."""
     build, tools = stages.preparation()
     first = [stage for stage in wanted if stage in [build, tools, *stages.source_checks()]]
@@ -103,7 +103,8 @@ def run(scheduler, wanted, is_built):
         needed = [tools] if is_built else [build, tools]
         first = [stage for stage in needed if stage not in first] + first
     if scheduler.run(first):
-        return scheduler.run(stages.in_order(tests))
+        seconds = {name: row.seconds for name, row in turns.rows.items()}
+        return scheduler.run(stages.in_order(tests, seconds))
     for stage in tests:
         scheduler.skip(stage, "the build or a check of the source did not pass")
     return False
@@ -145,7 +146,10 @@ def main():
         return 1
     LOGS.mkdir(parents=True, exist_ok=True)
     os.environ["YILIAN_PROGRAMS"] = str(programs)
-    passed = scheduler.run(tiers.fast()) if options.fast else run(scheduler, wanted, options.built)
+    if options.fast:
+        passed = scheduler.run(tiers.fast())
+    else:
+        passed = run(scheduler, wanted, turns, options.built)
     if options.record:
         record(scheduler.results, rotation.Rotation.read(), digests, options.ci and passed)
     print("", *scheduler.summary(), sep="\n")

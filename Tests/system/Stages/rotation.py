@@ -8,7 +8,7 @@ from pathlib import Path
 TABLE = Path(".ci/stages.tsv")
 HEADING = "stage\tCPU seconds\tnoted in round\twatched files then"
 # Seconds of CPU for the oldest stages, and for all. The latter keeps CI on two cores within an hour.
-BY_AGE = 8 * 60
+BY_AGE = 6 * 60
 IN_ALL = 2 * BY_AGE
 COMMITS_PER_ROUND = 60
 

@@ -70,11 +70,19 @@ def watching(paths, *some):
     return [replace(stage, watches=(*stage.watches, *paths)) for stage in some]
 
 
-def in_order(some):
+def in_order(some, seconds):
     """The largest first. So nations run apart from other networks, which would starve beside them:
     the kernel gives each of a nation's processes as much time as all other stages get together.
+
+    Of equal networks, the one with the most recorded `seconds` comes first. Started last, it would
+    run on alone, and leave the cores idle while it waits for blocks.
     """
-    return sorted(some, key=lambda stage: -stage.takes.get("slots", 0))
+
+    def rank(stage):
+        slots = stage.takes.get("slots", 0)
+        return slots, seconds.get(stage.name, 0) if slots else 0
+
+    return sorted(some, key=rank, reverse=True)
 
 
 def unittests(folder, *options):

@@ -32,7 +32,7 @@ class Choice(unittest.TestCase):
                 self.assertLess(now - min(last.values()), longest_wait, last)
 
     def test_a_changed_stage_stays_due_until_it_fits(self):
-        costs = {"a": 480, "b": 480, "c": 10, "d": 400, "e": 400}
+        costs = {"a": 360, "b": 360, "c": 10, "d": 300, "e": 300}
         turns = Rotation(1, {name: Row(cost, 1, "old") for name, cost in costs.items()})
         digests = dict.fromkeys("abc", "old") | dict.fromkeys("de", "new")
         self.assertEqual(turns.choice(digests), {"a": "its turn", "d": "changed"})
@@ -40,7 +40,7 @@ class Choice(unittest.TestCase):
         self.assertEqual(turns.choice(digests), {"b": "its turn", "e": "changed"})
 
     def test_a_long_stage_waits_for_a_round_of_its_own(self):
-        costs = {"a": 400, "b": 1000, "c": 10}
+        costs = {"a": 300, "b": 750, "c": 10}
         turns = Rotation(1, {name: Row(cost, 1, "old") for name, cost in costs.items()})
         digests = dict.fromkeys("abc", "old")
         self.assertEqual(list(turns.choice(digests)), ["a"])
@@ -48,7 +48,7 @@ class Choice(unittest.TestCase):
         self.assertEqual(list(turns.choice(digests)), ["b"])
 
     def test_a_new_stage_comes_first(self):
-        turns = Rotation(5, {"a": Row(480, 1, "old"), "b": Row(480, 1, "old")})
+        turns = Rotation(5, {"a": Row(360, 1, "old"), "b": Row(360, 1, "old")})
         self.assertEqual(list(turns.choice(dict.fromkeys("abz", "old"))), ["z", "a"])
 
     def test_each_round_searches_new_seeds(self):

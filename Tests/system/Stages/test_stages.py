@@ -16,9 +16,9 @@ from scheduler import Scheduler, Stage, admitted
 LIMITS = {"slots": 5, "nations": 2, "background": 2}
 
 
-def queue():
+def queue(**seconds):
     tiers = stages.Tiers(Path("programs"), "ci", Rotation(1, {}).seeds)
-    return stages.in_order(tiers.default() + tiers.slow() + tiers.release())
+    return stages.in_order(tiers.default() + tiers.slow() + tiers.release(), seconds)
 
 
 def names(some):
@@ -46,6 +46,11 @@ class Admission(unittest.TestCase):
 
     def test_a_stage_larger_than_the_machine_runs(self):
         self.assertEqual(self.starting([{"slots": 3}, {"slots": 1}], slots=2), [0])
+
+    def test_the_longest_network_starts_first_but_after_the_nations(self):
+        wanted = ["first-day", "routers", "proxies", "desk", "memory-nation", "simulations"]
+        ordered = names(queue(proxies=20, routers=160, simulations=370))
+        self.assertEqual([name for name in ordered if name in wanted], wanted)
 
     def test_the_stages_that_measure_run_alone(self):
         for name in "live-counts", "overload":
