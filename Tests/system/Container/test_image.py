@@ -55,6 +55,7 @@ class Image(unittest.TestCase):
 
     def test_the_page(self):
         after = {
+            "podman run --detach --name trial": self.a_trial_is_stopped_in_its_first_moments,
             "podman exec trial yilian network status": self.a_killed_trial_starts_again,
             "podman stop trial": lambda: self.stopped_cleanly("trial"),
             "podman ps": self.services_are_plain_and_watched,
@@ -65,6 +66,13 @@ class Image(unittest.TestCase):
             for beginning in [one for one in after if command.text.startswith(one)]:
                 after.pop(beginning)()
         self.assertEqual(after, {})
+
+    def a_trial_is_stopped_in_its_first_moments(self):
+        """The page's next command waits until it is healthy all the same."""
+        self.said("podman exec trial bash -c 'until [ -d nation ]; do sleep 0.01; done'")
+        self.said("podman stop trial")
+        self.stopped_cleanly("trial")
+        self.said("podman start trial")
 
     def a_killed_trial_starts_again(self):
         self.said("podman exec trial bash -c 'kill -9 $(<nation/hainan/node-3/node.pid)'")
