@@ -231,7 +231,8 @@ class Tiers:
         yield from watching((*DESK, stories, "docs/guides/desk.md"), self.desk("desk-clients"))
         yield from watching(
             (*DESK, "Tests/desk/Workbench/"),
-            self.suite("bureau", "workbench", "--pattern", "*_day.py", takes=NATION),
+            # All days but first_day.py, which the default has.
+            self.suite("bureau", "workbench", "--pattern", "[!f]*_day.py", takes=NATION),
             self.suite("workbench", "workbench"),
         )
 
